@@ -1,7 +1,7 @@
 import process from 'node:process';
-import { runScenario } from '../src/analysis/run.ts';
-import type { RunResult } from '../src/simulation/scenarios/runResult.ts';
-import { catalogue } from '../src/worlds/registry/library.ts';
+import type { RunResult } from '#engine/simulation/scenarios/runResult.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
 /*
  * One side of `against.mjs`: runs a scenario on request, and replies with the result and the CPU time. Each commit runs its own copy of

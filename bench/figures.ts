@@ -1,11 +1,11 @@
 import process from 'node:process';
-import { createWorkerHandler } from '../src/analysis/worker.ts';
-import { History } from '../src/playback/history.ts';
-import { createSimulation, secondsToMicros } from '../src/simulation/kernel/index.ts';
-import { draw } from '../src/simulation/kernel/random.ts';
-import type { Fold, Parameters, ScriptEntry } from '../src/simulation/kernel/types.ts';
-import { getDefaultParameters } from '../src/simulation/scenarios/parameters.ts';
-import { catalogue } from '../src/worlds/registry/library.ts';
+import { createSimulation, secondsToMicros } from '#engine/simulation/kernel/index.ts';
+import { draw } from '#engine/simulation/kernel/random.ts';
+import type { Fold, Parameters, ScriptEntry } from '#engine/simulation/kernel/types.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import { createWorkerHandler } from '#runs/analysis/worker.ts';
+import { History } from '#runs/playback/history.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
 /*
  * Each side of `goals.mjs`. Measures on request, in CPU time, so that machine load doesn't skew the

@@ -1,5 +1,5 @@
-import { createSimulation, type KernelWorld, type Process, secondsToMicros } from '../src/simulation/kernel/index.ts';
-import type { Effect, Env, Fold } from '../src/simulation/kernel/types.ts';
+import { createSimulation, type KernelWorld, type Process, secondsToMicros } from '#engine/simulation/kernel/index.ts';
+import type { Effect, Env, Fold } from '#engine/simulation/kernel/types.ts';
 
 /*
  * Five servers that mimic an idle Raft cluster: leader heartbeats every 50 ms, a reply to each, and an election timer

@@ -1,7 +1,7 @@
-import { History } from '../src/playback/history.ts';
-import { secondsToMicros } from '../src/simulation/kernel/index.ts';
-import { draw } from '../src/simulation/kernel/random.ts';
-import { world as workQueue } from '../src/worlds/work-queue/world.ts';
+import { secondsToMicros } from '#engine/simulation/kernel/index.ts';
+import { draw } from '#engine/simulation/kernel/random.ts';
+import { History } from '#runs/playback/history.ts';
+import { world as workQueue } from '#worlds/work-queue/world.ts';
 import { BUSY_QUEUE_PARAMETERS } from './kernel.ts';
 
 const MINUTES = 10;

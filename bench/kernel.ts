@@ -1,14 +1,14 @@
 import process from 'node:process';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { createSimulation, secondsToMicros } from '../src/simulation/kernel/index.ts';
-import type { Fold } from '../src/simulation/kernel/types.ts';
-import { getDefaultParameters } from '../src/simulation/scenarios/parameters.ts';
-import { world as leaderElection } from '../src/worlds/leader-election/world.ts';
-import { world as replicatedQueue } from '../src/worlds/replicated-queue/world.ts';
-import { world as sharedState } from '../src/worlds/shared-state/world.ts';
-import { world as streams } from '../src/worlds/streams/world.ts';
-import { world as workQueue } from '../src/worlds/work-queue/world.ts';
+import { createSimulation, secondsToMicros } from '#engine/simulation/kernel/index.ts';
+import type { Fold } from '#engine/simulation/kernel/types.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import { world as leaderElection } from '#worlds/leader-election/world.ts';
+import { world as replicatedQueue } from '#worlds/raft/world.ts';
+import { world as sharedState } from '#worlds/shared-state/world.ts';
+import { world as streams } from '#worlds/streams/world.ts';
+import { world as workQueue } from '#worlds/work-queue/world.ts';
 import { type MeasuredRun, measureMachines, printMachines, RAFT } from './machines.ts';
 
 /** The benchmark workload: eight busy workers with failures and retries. */

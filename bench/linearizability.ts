@@ -1,15 +1,15 @@
 import process from 'node:process';
 import { median, range } from 'd3-array';
-import { getHistoryVerdict, keyValueModel, type Model } from '../src/simulation/invariants/linearizability/index.ts';
+import { getHistoryVerdict, keyValueModel, type Model } from '#engine/simulation/invariants/linearizability/index.ts';
 import {
   buildHistory,
   createRandomInt,
   generateHistory,
   type Program,
   type Workload,
-} from '../tests/simulation/invariants/linearizability/histories.ts';
-import { listAppendModel } from '../tests/simulation/invariants/linearizability/models/listAppend.ts';
-import { mutexModel } from '../tests/simulation/invariants/linearizability/models/mutex.ts';
+} from '../tests/engine/simulation/invariants/linearizability/histories.ts';
+import { listAppendModel } from '../tests/engine/simulation/invariants/linearizability/models/listAppend.ts';
+import { mutexModel } from '../tests/engine/simulation/invariants/linearizability/models/mutex.ts';
 import {
   listInputs,
   lists,
@@ -17,7 +17,7 @@ import {
   locks,
   registerInputs,
   registers,
-} from '../tests/simulation/invariants/linearizability/programs.ts';
+} from '../tests/engine/simulation/invariants/linearizability/programs.ts';
 
 const SEEDS = range(1, 6);
 const CLIENTS = 10;

@@ -1,7 +1,7 @@
 // One side of `logs.mjs`. It imports a single file, because a process's peak memory can't be reset.
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { importLog } from '../src/log-parser/importLog.ts';
+import { importLog } from '#tools/log-parser/importLog.ts';
 
 export type ImportCost = { readonly seconds: number; readonly megabytes: number; readonly digest: string };
 

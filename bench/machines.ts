@@ -8,10 +8,10 @@ import {
   type ProcessEvent,
   type ScriptEntry,
   secondsToMicros,
-} from '../src/simulation/kernel/index.ts';
-import type { MachineProcess } from '../src/simulation/machines/machineProcess.ts';
-import { getDefaultParameters } from '../src/simulation/scenarios/parameters.ts';
-import { world as replicatedQueue } from '../src/worlds/replicated-queue/world.ts';
+} from '#engine/simulation/kernel/index.ts';
+import type { MachineProcess } from '#engine/simulation/machines/machineProcess.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import { world as replicatedQueue } from '#worlds/raft/world.ts';
 import { xstateProcess } from '../tests/support/xstateProcess.ts';
 
 /** A workload whose state machine transitions are measured. */

@@ -1,9 +1,9 @@
-import { readJobTrace } from '../src/features/session/cards/jobTraces.ts';
-import { findMessage } from '../src/playback/messageHistory.ts';
-import type { Session } from '../src/playback/session.ts';
-import { seekStep } from '../src/playback/stepSearch.ts';
-import { readStep } from '../src/playback/steps.ts';
-import type { WorldCards } from '../src/worlds/registry/cards.ts';
+import { readJobTrace } from '#page/features/session/cards/jobTraces.ts';
+import { findMessage } from '#runs/playback/messageHistory.ts';
+import type { Session } from '#runs/playback/session.ts';
+import { seekStep } from '#runs/playback/stepSearch.ts';
+import { readStep } from '#runs/playback/steps.ts';
+import type { WorldCards } from '#worlds/registry/cards.ts';
 
 const STEP_COUNT = 20;
 

@@ -1,13 +1,13 @@
+import { readQuestion } from '#page/features/session/score/scoreQuestion.ts';
+import { createScoreReader } from '#page/features/session/score/scoreReading.ts';
+import { runInSlices } from '#page/ui/runInSlices.ts';
+import { Counterfactual } from '#runs/forks/counterfactual/counterfactual.ts';
+import { findWhatHelps } from '#runs/forks/help/whatHelps.ts';
+import { toPlaygroundRun } from '#runs/forks/playgroundRun.ts';
+import { getScoreMicros } from '#runs/playback/scoreboard.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { Playground } from '#worlds/common/picture/playground.ts';
 import { toLines } from '../scripts/diagnosis/forkAnswers.ts';
-import { readQuestion } from '../src/features/session/score/scoreQuestion.ts';
-import { createScoreReader } from '../src/features/session/score/scoreReading.ts';
-import { Counterfactual } from '../src/forks/counterfactual/counterfactual.ts';
-import { findWhatHelps } from '../src/forks/help/whatHelps.ts';
-import { toPlaygroundRun } from '../src/forks/playgroundRun.ts';
-import { getScoreMicros } from '../src/playback/scoreboard.ts';
-import type { Session } from '../src/playback/session.ts';
-import { runInSlices } from '../src/ui/runInSlices.ts';
-import type { Playground } from '../src/worlds/shared/picture/playground.ts';
 
 const SLICE_MS = 8;
 

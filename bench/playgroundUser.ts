@@ -1,8 +1,8 @@
-import type { Command, WorldView } from '../src/simulation/kernel/types.ts';
-import { type FixRow, getSettingCommands, readOption } from '../src/simulation/scenarios/fixRows.ts';
-import type { PlaygroundSlider } from '../src/simulation/scenarios/sliders.ts';
-import type { World } from '../src/simulation/scenarios/types.ts';
-import type { Playground } from '../src/worlds/shared/picture/playground.ts';
+import type { Command, WorldView } from '#engine/simulation/kernel/types.ts';
+import { type FixRow, getSettingCommands, readOption } from '#engine/simulation/scenarios/fixRows.ts';
+import type { PlaygroundSlider } from '#engine/simulation/scenarios/sliders.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
+import type { Playground } from '#worlds/common/picture/playground.ts';
 
 /** The commands of one click or drag, at the moment in view. */
 export type Gesture = (view: WorldView) => readonly Command[];

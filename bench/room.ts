@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { Agent, request } from 'node:http';
 import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { deriveSessionName } from '../src/cli/live/guards.ts';
+import { deriveSessionName } from '#cli/live/guards.ts';
 import type { ResourceUsage } from './roomServer.ts';
 
 export { runBenchServer } from './roomServer.ts';

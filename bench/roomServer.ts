@@ -1,8 +1,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { listen } from '../src/cli/live/http.ts';
-import { createLiveServer } from '../src/cli/live/server.ts';
+import { listen } from '#cli/live/http.ts';
+import { createLiveServer } from '#cli/live/server.ts';
 
 /** The server's resource use so far. */
 export type ResourceUsage = { readonly cpuMs: number; readonly memoryMB: number };

@@ -1,9 +1,9 @@
 import { availableParallelism } from 'node:os';
-import { runSweep } from '../src/analysis/pool.ts';
-import { planSweep } from '../src/analysis/sweep.ts';
-import { createNodeWorker, nodeWorkers } from '../src/cli/nodeWorkers.ts';
-import type { Scenario } from '../src/simulation/scenarios/types.ts';
-import { catalogue } from '../src/worlds/registry/library.ts';
+import { createNodeWorker, nodeWorkers } from '#cli/nodeWorkers.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { runSweep } from '#runs/analysis/pool.ts';
+import { planSweep } from '#runs/analysis/sweep.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
 const ROUNDS = 3;
 

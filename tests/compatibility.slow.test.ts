@@ -25,26 +25,26 @@ const OPTIONAL_STYLES: readonly RegExp[] = [
 
 /** The files that may use a feature which some browsers, or pages on plain HTTP, lack. Each copes without it. */
 const GUARDED_USES: { readonly [file: string]: readonly string[] } = {
-  'src/app/offline.ts': ['Navigator.serviceWorker'],
-  'src/app/pages/check/openFiles.ts': ['DataTransferItem.webkitGetAsEntry'],
-  'src/app/SearchField.tsx': ['<input autocapitalize>'],
-  'src/features/views/Messages/useGestures.ts': ['wheel event'],
-  'src/features/stage/useStagePointer.ts': ['Navigator.vibrate'],
+  'src/page/app/offline.ts': ['Navigator.serviceWorker'],
+  'src/page/app/pages/check/openFiles.ts': ['DataTransferItem.webkitGetAsEntry'],
+  'src/page/app/SearchField.tsx': ['<input autocapitalize>'],
+  'src/page/features/views/Messages/useGestures.ts': ['wheel event'],
+  'src/page/features/stage/useStagePointer.ts': ['Navigator.vibrate'],
   // Without it, the page still warns that only this tab has the text.
-  'src/state/texts/tabBackup.ts': ['beforeunload event'],
-  'src/features/share/clip/formats.ts': ['VideoEncoder', 'VideoEncoder.isConfigSupported'],
-  'src/features/share/ShareDialog.tsx': ['Navigator.share'],
-  'src/features/tour/ShareTourDialog.tsx': ['Navigator.share'],
-  'src/features/controls/FixTip.tsx': ['<div popover>'],
+  'src/page/state/texts/tabBackup.ts': ['beforeunload event'],
+  'src/page/features/share/clip/formats.ts': ['VideoEncoder', 'VideoEncoder.isConfigSupported'],
+  'src/page/features/share/ShareDialog.tsx': ['Navigator.share'],
+  'src/page/features/tour/ShareTourDialog.tsx': ['Navigator.share'],
+  'src/page/features/controls/FixTip.tsx': ['<div popover>'],
   // Only Firefox needs it. Elsewhere, `pagehide` and `visibilitychange` save the action.
-  'src/state/urlSync.ts': ['beforeunload event'],
-  'src/ui/clipboard.ts': ['Navigator.clipboard', 'ClipboardItem'],
-  'src/ui/Menu.tsx': ['<div popover>'],
-  'src/ui/loadNewVersion.ts': ['Navigator.serviceWorker'],
-  'src/ui/Popover.tsx': ['<div popover>'],
+  'src/page/state/urlSync.ts': ['beforeunload event'],
+  'src/page/ui/clipboard.ts': ['Navigator.clipboard', 'ClipboardItem'],
+  'src/page/ui/Menu.tsx': ['<div popover>'],
+  'src/page/ui/loadNewVersion.ts': ['Navigator.serviceWorker'],
+  'src/page/ui/Popover.tsx': ['<div popover>'],
   // Without it, only a key press within half a second before a reload is lost.
-  'src/ui/Slider.tsx': ['beforeunload event'],
-  'src/ui/useFloating.ts': ['HTMLElement.showPopover'],
+  'src/page/ui/Slider.tsx': ['beforeunload event'],
+  'src/page/ui/useFloating.ts': ['HTMLElement.showPopover'],
 };
 
 const SAMPLE = 'tests/support/compat/sample.tsx';

@@ -1,19 +1,19 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { failurePages } from '../src/app/failurePages.prepared.ts';
-import { LIVE_LIMITS } from '../src/live-protocol/limits.ts';
-import { RESTART_AFTER_VIEWING_MS, RESTART_AT_SHARE } from '../src/playback/restart.ts';
 import {
   MAX_ANALYSED_EVENTS,
   MAX_CAPTIONED_EVENTS,
   MAX_EVENTS,
   MAX_PLAYED_EVENTS,
-} from '../src/simulation/scenarios/eventLimit.ts';
-import { library } from '../src/worlds/registry/library.ts';
-import { PLAYGROUNDS } from '../src/worlds/registry/playgrounds.ts';
-import { programs } from '../src/worlds/registry/programs.ts';
-import { isListed } from '../src/worlds/registry/worldIndex.ts';
+} from '#engine/simulation/scenarios/eventLimit.ts';
+import { failurePages } from '#page/app/failurePages.prepared.ts';
+import { LIVE_LIMITS } from '#runs/live-protocol/limits.ts';
+import { RESTART_AFTER_VIEWING_MS, RESTART_AT_SHARE } from '#runs/playback/restart.ts';
+import { library } from '#worlds/registry/library.ts';
+import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
+import { programs } from '#worlds/registry/programs.ts';
+import { isListed } from '#worlds/registry/worldIndex.ts';
 
 const read = (path: string) => readFileSync(join(import.meta.dirname, '..', path), 'utf8');
 

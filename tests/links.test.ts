@@ -47,7 +47,7 @@ test.each([
   ['[a](src/nowhere.ts)', 1],
   ['[a](README.md#no-such-heading)', 1],
   ['`src/geometry/a.ts`', 1],
-  ['[a](README.md#licence), [b](https://example.org/a), [c](#licence), `src/simulation/kernel`, `npm test`', 0],
+  ['[a](README.md#licence), [b](https://example.org/a), [c](#licence), `src/engine/simulation/kernel`, `npm test`', 0],
 ])('%s', (text, missing) => {
   expect(findBrokenReferences('README.md', text)).toHaveLength(missing);
 });

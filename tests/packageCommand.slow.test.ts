@@ -15,10 +15,10 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { listen } from '#cli/live/http.ts';
+import { formatPackageCommand, packageCommand } from '#common/package/packageCommand.ts';
+import { packageFile } from '#common/package/packageFile.prepared.ts';
 import { name, version } from '../package.json';
-import { listen } from '../src/cli/live/http.ts';
-import { formatPackageCommand, packageCommand } from '../src/package/packageCommand.ts';
-import { packageFile } from '../src/package/packageFile.prepared.ts';
 
 /* The command that we print, with a stand-in for the package. `browser/journeys/package.test.ts` runs the real one. */
 

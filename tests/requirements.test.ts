@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { describeDotnetSdk, NODE_REQUIREMENT } from '#common/package/requirements.ts';
+import { getPreparationSteps } from '#engine/curriculum/facilitating.ts';
+import type { Step } from '#engine/curriculum/step.ts';
 import { engines } from '../package.json';
-import { getPreparationSteps } from '../src/curriculum/facilitating.ts';
-import type { Step } from '../src/curriculum/step.ts';
-import { describeDotnetSdk, NODE_REQUIREMENT } from '../src/package/requirements.ts';
 
 const PROGRAMS = describeDotnetSdk('programs');
 const RULES = describeDotnetSdk('rules');

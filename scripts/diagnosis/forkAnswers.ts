@@ -1,8 +1,8 @@
-import { describeForecast, describeMissingOffers, describeOffer } from '../../src/forks/help/describeHelp.ts';
-import { nameMoves } from '../../src/forks/help/moves.ts';
-import type { Help } from '../../src/forks/help/whatHelps.ts';
-import { applyTerms } from '../../src/simulation/scenarios/terms.ts';
-import type { World } from '../../src/simulation/scenarios/types.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
+import { describeForecast, describeMissingOffers, describeOffer } from '#runs/forks/help/describeHelp.ts';
+import { nameMoves } from '#runs/forks/help/moves.ts';
+import type { Help } from '#runs/forks/help/whatHelps.ts';
 
 /** The offers as a user reads them. */
 export function toLines(help: Help | undefined, world: World): readonly string[] {

@@ -1,23 +1,23 @@
-import { startRun } from '../../src/analysis/run.ts';
-import { getNodeActions } from '../../src/features/stage/menu/nodeActions.ts';
-import { draw } from '../../src/simulation/kernel/random.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import type { Command, Json, WorldView } from '../../src/simulation/kernel/types.ts';
-import { getSideScenario, mergeScripts } from '../../src/simulation/scenarios/compare.ts';
-import { cutOffCommand } from '../../src/simulation/scenarios/cutOff.ts';
-import { sortedJson } from '../../src/simulation/scenarios/json.ts';
-import { readLink } from '../../src/simulation/scenarios/link.ts';
-import { recheckScenario } from '../../src/simulation/scenarios/schema.ts';
-import { getStageActions } from '../../src/simulation/scenarios/stageActions.ts';
+import { draw } from '#engine/simulation/kernel/random.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Command, Json, WorldView } from '#engine/simulation/kernel/types.ts';
+import { getSideScenario, mergeScripts } from '#engine/simulation/scenarios/compare.ts';
+import { cutOffCommand } from '#engine/simulation/scenarios/cutOff.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { recheckScenario } from '#engine/simulation/scenarios/schema.ts';
+import { getStageActions } from '#engine/simulation/scenarios/stageActions.ts';
 import type {
   ParameterDescription,
   Scenario,
   ScenarioEntry,
   SideName,
   World,
-} from '../../src/simulation/scenarios/types.ts';
-import { withTerms } from '../../src/simulation/scenarios/worldTerms.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+} from '#engine/simulation/scenarios/types.ts';
+import { withTerms } from '#engine/simulation/scenarios/worldTerms.ts';
+import { getNodeActions } from '#page/features/stage/menu/nodeActions.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
 /* Plays library scenarios as a user would: one or two actions from the tool bar, a process's menu or a slider. */
 

@@ -1,16 +1,16 @@
-import { createScoreReader } from '../../src/features/session/score/scoreReading.ts';
-import { selectPlayground } from '../../src/playback/selectPlayground.ts';
-import { createSession, type Session } from '../../src/playback/session.ts';
-import { draw } from '../../src/simulation/kernel/random.ts';
-import type { Command, WorldView } from '../../src/simulation/kernel/types.ts';
-import { getSettingCommands, listOtherSettings, readOption } from '../../src/simulation/scenarios/fixRows.ts';
-import { readSlider } from '../../src/simulation/scenarios/sliders.ts';
-import { SLOW_FACTOR } from '../../src/simulation/scenarios/stageActions.ts';
-import type { World } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getLoaders } from '../../src/worlds/registry/loaders.ts';
-import { PLAYGROUNDS } from '../../src/worlds/registry/playgrounds.ts';
-import type { Playground } from '../../src/worlds/shared/picture/playground.ts';
+import { draw } from '#engine/simulation/kernel/random.ts';
+import type { Command, WorldView } from '#engine/simulation/kernel/types.ts';
+import { getSettingCommands, listOtherSettings, readOption } from '#engine/simulation/scenarios/fixRows.ts';
+import { readSlider } from '#engine/simulation/scenarios/sliders.ts';
+import { SLOW_FACTOR } from '#engine/simulation/scenarios/stageActions.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
+import { createScoreReader } from '#page/features/session/score/scoreReading.ts';
+import { selectPlayground } from '#runs/playback/selectPlayground.ts';
+import { createSession, type Session } from '#runs/playback/session.ts';
+import type { Playground } from '#worlds/common/picture/playground.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getLoaders } from '#worlds/registry/loaders.ts';
+import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
 import { getWorld, pick, type Random } from './libraryCases.ts';
 
 /* Plays a playground with its controls, until the status line names a harm. Durations are in viewing time. */

@@ -1,5 +1,5 @@
-import type { Diagnosis } from '../../src/narration/fix.ts';
-import { type Answer, formatAnswer } from '../../src/narration/why.ts';
+import type { Diagnosis } from '#engine/narration/fix.ts';
+import { type Answer, formatAnswer } from '#engine/narration/why.ts';
 
 /** One played run with its answer, as plain data. */
 export type Probe = {

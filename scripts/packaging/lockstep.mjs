@@ -3,13 +3,13 @@
 import { readFileSync } from 'node:fs';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
-import { detectCommandPrefix } from '../../src/cli/commandPrefix.ts';
-import { isCommandName } from '../../src/cli/commandTable.ts';
-import { main as live } from '../../src/cli/live/main.ts';
-import { main as openPage } from '../../src/cli/live/page.ts';
-import { toSiteBaseUrl } from '../../src/cli/live/site.ts';
-import { main as watch } from '../../src/cli/live/watch.ts';
-import { main as run } from '../../src/cli/main.ts';
+import { detectCommandPrefix } from '#cli/commandPrefix.ts';
+import { isCommandName } from '#cli/commandTable.ts';
+import { main as live } from '#cli/live/main.ts';
+import { main as openPage } from '#cli/live/page.ts';
+import { toSiteBaseUrl } from '#cli/live/site.ts';
+import { main as watch } from '#cli/live/watch.ts';
+import { main as run } from '#cli/main.ts';
 import { handleBrokenPipe } from '../brokenPipe.mjs';
 import { packOnDemand } from './packageArchive.mjs';
 

@@ -1,19 +1,19 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { renderToStaticMarkup } from 'react-dom/server';
-import { gaugeToMark } from '../../src/features/stage/gauge.ts';
-import { renderStillFrame } from '../../src/features/stage/stillFrame.ts';
-import { createSession } from '../../src/playback/session.ts';
-import type { Frame } from '../../src/playback/types.ts';
-import type { SceneLayout } from '../../src/scene/buildScene.ts';
-import { drawFaults, drawVersion } from '../../src/scene/faultMarks.ts';
-import { MIN_FONT_PX, Painter } from '../../src/scene/painter.ts';
-import type { Size } from '../../src/scene/parts/box.ts';
-import type { FaultAppearance, Mark, Version } from '../../src/scene/scene.ts';
-import type { SceneContext, Shape, ShapeSize } from '../../src/scene/sceneDescription.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getLoaders } from '../../src/worlds/registry/loaders.ts';
+import type { SceneLayout } from '#engine/scene/buildScene.ts';
+import { drawFaults, drawVersion } from '#engine/scene/faultMarks.ts';
+import { MIN_FONT_PX, Painter } from '#engine/scene/painter.ts';
+import type { Size } from '#engine/scene/parts/box.ts';
+import type { FaultAppearance, Mark, Version } from '#engine/scene/scene.ts';
+import type { SceneContext, Shape, ShapeSize } from '#engine/scene/sceneDescription.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { gaugeToMark } from '#page/features/stage/gauge.ts';
+import { renderStillFrame } from '#page/features/stage/stillFrame.ts';
+import { createSession } from '#runs/playback/session.ts';
+import type { Frame } from '#runs/playback/types.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getLoaders } from '#worlds/registry/loaders.ts';
 
 /*
  * A visual reference for changes to the drawing code: every shape in all its states and sizes, and every scenario at
@@ -147,7 +147,7 @@ async function renderScenarios(selected: readonly Scenario[]) {
 }
 
 function renderShapes() {
-  const files = import.meta.glob<{ readonly [name: string]: Shape<unknown> }>('../../src/scene/shapes/*.ts', {
+  const files = import.meta.glob<{ readonly [name: string]: Shape<unknown> }>('../../src/engine/scene/shapes/*.ts', {
     eager: true,
   });
   return Object.values(files).flatMap((file) =>
@@ -195,7 +195,9 @@ export async function main(ids: readonly string[]): Promise<number> {
   }
   const selected = catalogue.presets.filter(({ preset }) => ids.length === 0 || ids.includes(preset!));
   // Each picture declares the tokens again, so that those which refer to others follow its theme.
-  const tokens = readFileSync('src/ui/tokens.css', 'utf8').replace(':root {', ':root, svg {').replaceAll(':root[', '[');
+  const tokens = readFileSync('src/page/ui/tokens.css', 'utf8')
+    .replace(':root {', ':root, svg {')
+    .replaceAll(':root[', '[');
   const fonts =
     createFontFace('Inter', 'inter/files/inter') +
     createFontFace('JetBrains Mono', 'jetbrains-mono/files/jetbrains-mono');

@@ -1,11 +1,11 @@
 import '@fontsource-variable/inter';
 import '@fontsource-variable/jetbrains-mono';
-import '../../src/ui/tokens.css';
-import { createClipRenderer } from '../../src/features/share/clip/clipRenderer.ts';
-import type { Size } from '../../src/scene/parts/box.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import { isPlaygroundPreset } from '../../src/simulation/scenarios/playgroundPreset.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import '#page/ui/tokens.css';
+import type { Size } from '#engine/scene/parts/box.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
+import { createClipRenderer } from '#page/features/share/clip/clipRenderer.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import type { Preview } from './previews.ts';
 
 /* The page in which `previews.mjs` renders the preview images. */

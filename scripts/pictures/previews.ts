@@ -1,20 +1,20 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { narrate } from '../../src/analysis/narrate.ts';
-import type { Lesson } from '../../src/curriculum/lesson.ts';
-import { toTourPageId, toWorkshopPageId, toWorldPageId } from '../../src/features/share/previewPages.ts';
-import { createSession } from '../../src/playback/session.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import { isPlaygroundPreset } from '../../src/simulation/scenarios/playgroundPreset.ts';
-import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
-import { to } from '../../src/state/route.ts';
-import { isAnswerRevealed } from '../../src/state/runProgress.ts';
-import { type ByWorld, getForWorld, WORLD_IDS, type WorldId } from '../../src/worlds/registry/ids.ts';
-import { lessons } from '../../src/worlds/registry/lessons.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { PLAYGROUNDS } from '../../src/worlds/registry/playgrounds.ts';
-import { TOURS, type TourListing } from '../../src/worlds/registry/tours.ts';
-import { isListed } from '../../src/worlds/registry/worldIndex.ts';
+import type { Lesson } from '#engine/curriculum/lesson.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import { toTourPageId, toWorkshopPageId, toWorldPageId } from '#page/features/share/previewPages.ts';
+import { to } from '#page/state/route.ts';
+import { isAnswerRevealed } from '#page/state/runProgress.ts';
+import { narrate } from '#runs/analysis/narrate.ts';
+import { createSession } from '#runs/playback/session.ts';
+import { type ByWorld, getForWorld, WORLD_IDS, type WorldId } from '#worlds/registry/ids.ts';
+import { lessons } from '#worlds/registry/lessons.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
+import { TOURS, type TourListing } from '#worlds/registry/tours.ts';
+import { isListed } from '#worlds/registry/worldIndex.ts';
 
 /*
  * Link previews. A link's content is in its fragment, which is never sent to a server, so each scenario, playground,

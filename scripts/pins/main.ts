@@ -1,6 +1,6 @@
 import { execSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { getErrorMessage, isObject, tryParseJson } from '../../src/utils/values.ts';
+import { getErrorMessage, isObject, tryParseJson } from '#common/utils/values.ts';
 import { getPinPath, PIN_KINDS, type PinKind, packPins, readPins } from './store.ts';
 
 const USAGE = `expected "show KIND RELEASE" or "add KIND RELEASE FILE", where KIND is one of ${PIN_KINDS.join(', ')}`;

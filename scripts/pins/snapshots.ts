@@ -1,4 +1,4 @@
-import { isObject } from '../../src/utils/values.ts';
+import { isObject } from '#common/utils/values.ts';
 import { formatRanges, parseRanges } from './releaseRanges.ts';
 
 /* Packs the snapshots of all releases into one tree that holds each value once. `tests/released/README.md` has the format. */

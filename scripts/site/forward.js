@@ -1,4 +1,4 @@
-// Opens the app from a preview page. `src/features/share/previewPages.ts` describes the ids and the fragments.
+// Opens the app from a preview page. `src/page/features/share/previewPages.ts` describes the ids and the fragments.
 {
   const [, sitePath = '/', id = ''] = /^(.*\/)s\/([\w-]+)\/?(?:index\.html)?$/.exec(location.pathname) ?? [];
   const keys = location.hash.slice(1);

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { HtmlTagDescriptor, Plugin, Rolldown } from 'vite';
-import { TOURS } from '../../src/worlds/registry/tours.ts';
-import type { IndexedWorld } from '../../src/worlds/registry/worldIndex.prepared.ts';
+import { TOURS } from '#worlds/registry/tours.ts';
+import type { IndexedWorld } from '#worlds/registry/worldIndex.prepared.ts';
 import { BROWSER_CHECK_SCRIPT } from './browserSupport.ts';
 import { loadPreparedSources } from './prepared.ts';
 
@@ -57,7 +57,7 @@ function createPreloadScript(
 
 /**
  * Chromium requests an icon file just after the load event, when a reloaded page is switching to a new service worker
- * (`src/ui/loadNewVersion.ts`). That request would restart the old worker, which then stays active.
+ * (`src/page/ui/loadNewVersion.ts`). That request would restart the old worker, which then stays active.
  */
 function inlineIcon(html: string): string {
   const icon = readFileSync(new URL('../../public/favicon.svg', import.meta.url), 'base64');

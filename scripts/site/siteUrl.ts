@@ -1,4 +1,4 @@
-import { toSiteBaseUrl } from '../../src/cli/live/site.ts';
+import { toSiteBaseUrl } from '#cli/live/site.ts';
 
 /** Returns `SITE_URL`, the address of the published site, with a final slash. Undefined if the variable is not set. */
 export function getSiteUrl(env: NodeJS.ProcessEnv): string | undefined {

@@ -3,7 +3,7 @@ import { build, type Plugin, type Rolldown } from 'vite';
 import { BUILD_TARGETS } from './browserSupport.ts';
 import { importCode, preparedNestedPlugin } from './prepared.ts';
 
-type Renderer = typeof import('../../src/app/static/renderStaticFiles.tsx');
+type Renderer = typeof import('#page/app/static/renderStaticFiles.tsx');
 
 /** Emits Troubleshoot as plain HTML under `failures/`, because search engines don't index what is behind a fragment. */
 export function staticPagesPlugin(siteUrl: string | undefined): Plugin {
@@ -37,7 +37,7 @@ async function bundleRenderer(): Promise<Rolldown.RolldownOutput['output']> {
     // The fonts are named by their content, so the stylesheet can use the app's files.
     experimental: { renderBuiltUrl: (fileName) => `../${fileName}` },
     build: {
-      ssr: 'src/app/static/renderStaticFiles.tsx',
+      ssr: 'src/page/app/static/renderStaticFiles.tsx',
       ssrEmitAssets: true,
       write: false,
       assetsInlineLimit: 0,

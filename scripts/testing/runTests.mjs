@@ -70,7 +70,7 @@ async function selectFiles() {
   const vitest = await createVitest('test', { root: ROOT, watch: false, project, shard: OPTIONS.shard });
   for (const filter of FILTERS) {
     if ((await vitest.globTestSpecifications([filter])).length > 0) continue;
-    console.error(`No test file has "${filter}" in its path: expected a path such as tests/simulation/kernel.`);
+    console.error(`No test file has "${filter}" in its path: expected a path such as tests/engine/simulation/kernel.`);
     process.exit(1);
   }
   const tierFilters = IS_GATE

@@ -5,7 +5,7 @@
 // npm run test:release: the tests of the scripts and the packaging, which are named *.release.test.*.
 // npm run test:dotnet: the tests in tests/dotnet, which need the .NET SDK.
 // npm run test:unit: npm test without the test that needs a browser.
-// npm test -- tests/simulation/kernel: only those tests, of all tiers. Other arguments go to Vitest too.
+// npm test -- tests/engine/simulation/kernel: only those tests, of all tiers. Other arguments go to Vitest too.
 import { ensureDependencies } from '../dependencies.mjs';
 import { refuseSwallowedOptions } from '../npmScript.mjs';
 

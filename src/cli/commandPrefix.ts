@@ -1,4 +1,4 @@
-import { packageCommand } from '../package/packageCommand.ts';
+import { packageCommand } from '#common/package/packageCommand.ts';
 
 /** What users type to run the package's executable, which is at `scriptUrl`. */
 export function detectCommandPrefix(scriptUrl: string, env: NodeJS.ProcessEnv): string {

@@ -1,9 +1,9 @@
 /* The options that make `run SCENARIO` apply a fix. */
 
-import type { Fix } from '../narration/fix.ts';
-import { getReplayOff } from '../simulation/scenarios/logReplay.ts';
-import { writeParameterText } from '../simulation/scenarios/parameterText.ts';
-import type { World } from '../simulation/scenarios/types.ts';
+import type { Fix } from '#engine/narration/fix.ts';
+import { getReplayOff } from '#engine/simulation/scenarios/logReplay.ts';
+import { writeParameterText } from '#engine/simulation/scenarios/parameterText.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
 import type { ParsedArgs } from './options.ts';
 import { parseHoldOption, parseSetOption } from './settingOptions.ts';
 import type { SelectedSide } from './sides.ts';

@@ -1,15 +1,15 @@
-import { findFixes } from '../analysis/fixes/findFixes.ts';
-import { isUndecidedByLog } from '../analysis/fixes/logFindings.ts';
-import { type RunSummary, summarizeRun } from '../analysis/fixes/summary.ts';
-import { runScenario } from '../analysis/run.ts';
-import { formatDuration } from '../format/duration.ts';
-import { formatCounted } from '../format/format.ts';
-import { countDone } from '../log-parser/report/logReport.ts';
-import type { Diagnosis, FixReport } from '../narration/fix.ts';
-import type { RecordedViolation } from '../narration/runHistory.ts';
-import type { Scenario } from '../simulation/scenarios/types.ts';
-import { accept, refuse } from '../simulation/scenarios/validation.ts';
-import { getHarmRules } from '../worlds/registry/harms.ts';
+import { formatDuration } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import type { Diagnosis, FixReport } from '#engine/narration/fix.ts';
+import type { RecordedViolation } from '#engine/narration/runHistory.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { accept, refuse } from '#engine/simulation/scenarios/validation.ts';
+import { findFixes } from '#runs/analysis/fixes/findFixes.ts';
+import { isUndecidedByLog } from '#runs/analysis/fixes/logFindings.ts';
+import { type RunSummary, summarizeRun } from '#runs/analysis/fixes/summary.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { countDone } from '#tools/log-parser/report/logReport.ts';
+import { getHarmRules } from '#worlds/registry/harms.ts';
 import { colorVerdict } from './color.ts';
 import {
   type CliCommand,

@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { RuleCodeError } from '../grader/ruleCodeError.ts';
-import type { Json } from '../simulation/kernel/types.ts';
-import { decodeText } from '../simulation/scenarios/encoding.ts';
-import { IS_WORK_FILE, isWorkFile } from '../simulation/scenarios/workFileFormat.ts';
-import type { Exercise } from '../worlds/shared/exercises/exercise.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import { decodeText } from '#engine/simulation/scenarios/encoding.ts';
+import { IS_WORK_FILE, isWorkFile } from '#engine/simulation/scenarios/workFileFormat.ts';
+import { RuleCodeError } from '#runs/grader/ruleCodeError.ts';
+import type { Exercise } from '#worlds/common/exercises/exercise.ts';
 
 /**
  * A rule from a learner's TypeScript file, running in the sandbox. `decideAgain` uses a separate instance, which shares
@@ -26,7 +26,7 @@ export async function loadLearnerFile(
   engineUrl: URL,
   onPrint: (line: string) => void,
 ): Promise<LearnerFile> {
-  const { loadEngine, compileRule } = await import('../grader/sandbox/sandbox.ts');
+  const { loadEngine, compileRule } = await import('#runs/grader/sandbox/sandbox.ts');
   const text = decodeText(readFileSync(path), 'it');
   if (!text.ok) throw new RuleCodeError(text.problem.sentence);
   if (isWorkFile(text.value)) throw new RuleCodeError(`it ${IS_WORK_FILE}`);

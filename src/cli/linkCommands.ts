@@ -1,10 +1,10 @@
-import { getBasePreset } from '../simulation/scenarios/catalogue.ts';
-import { linkClass, writeLink } from '../simulation/scenarios/link.ts';
-import { exportScenario } from '../simulation/scenarios/scenario.ts';
-import type { Checked } from '../simulation/scenarios/types.ts';
-import { accept, describeValue, refuse } from '../simulation/scenarios/validation.ts';
-import { readFileView } from '../state/fileView.ts';
-import { hasStory, opensAsPlayground, writeStoryLink } from '../state/storyLink.ts';
+import { getBasePreset } from '#engine/simulation/scenarios/catalogue.ts';
+import { linkClass, writeLink } from '#engine/simulation/scenarios/link.ts';
+import { exportScenario } from '#engine/simulation/scenarios/scenario.ts';
+import type { Checked } from '#engine/simulation/scenarios/types.ts';
+import { accept, describeValue, refuse } from '#engine/simulation/scenarios/validation.ts';
+import { readFileView } from '#page/state/fileView.ts';
+import { hasStory, opensAsPlayground, writeStoryLink } from '#page/state/storyLink.ts';
 import { type CliCommand, type CommandContext, type LoadedScenario, loadScenarioToShare } from './context.ts';
 import { write } from './output.ts';
 

@@ -1,6 +1,6 @@
 import { closeSync, type Dirent, openSync, readdirSync, readSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { hasLogName, isLog, SNIFF_BYTES } from '../log-parser/file/isLog.ts';
+import { hasLogName, isLog, SNIFF_BYTES } from '#tools/log-parser/file/isLog.ts';
 
 /** A writer may pause, so a file only counts as complete after this long without a change. */
 export const LOG_SETTLE_MS = 3_000;

@@ -1,9 +1,9 @@
-import type { PageId } from '../failures/failureTexts.ts';
-import { getPageAddress } from '../failures/pageId.ts';
-import { formatCount } from '../format/format.ts';
-import { describeLogReport, type ErrorText, type ReportText } from '../log-parser/report/describeReport.ts';
-import type { LogReport } from '../log-parser/report/logReport.ts';
-import { formatList } from '../utils/text.ts';
+import { formatCount } from '#common/format/format.ts';
+import { formatList } from '#common/utils/text.ts';
+import type { PageId } from '#engine/failures/failureTexts.ts';
+import { getPageAddress } from '#engine/failures/pageId.ts';
+import { describeLogReport, type ErrorText, type ReportText } from '#tools/log-parser/report/describeReport.ts';
+import type { LogReport } from '#tools/log-parser/report/logReport.ts';
 
 type ReportOptions = {
   /** The file's name. */

@@ -1,5 +1,5 @@
-import { findLogSources, logSources } from '../log-parser/file/logSources.ts';
-import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
+import { accept, describeValue, formatAlternatives, refuse } from '#engine/simulation/scenarios/validation.ts';
+import { findLogSources, logSources } from '#tools/log-parser/file/logSources.ts';
 import type { CliCommand } from './context.ts';
 import { write } from './output.ts';
 

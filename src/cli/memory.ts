@@ -1,7 +1,7 @@
 import { availableParallelism, freemem, totalmem } from 'node:os';
 import process from 'node:process';
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
-import { MemoryLimitError, type RunObserver } from '../analysis/runObserver.ts';
+import { MemoryLimitError, type RunObserver } from '#runs/analysis/runObserver.ts';
 
 /** What one run may need, with Node itself. */
 export const MAX_RUN_BYTES = 2e9;

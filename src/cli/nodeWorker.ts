@@ -1,8 +1,8 @@
 import { parentPort } from 'node:worker_threads';
-import { observeRuns } from '../analysis/runObserver.ts';
-import { createWorkerHandler } from '../analysis/worker.ts';
-import { invariant } from '../simulation/kernel/invariant.ts';
-import { getWorld } from '../worlds/registry/worlds.ts';
+import { invariant } from '#engine/simulation/kernel/invariant.ts';
+import { observeRuns } from '#runs/analysis/runObserver.ts';
+import { createWorkerHandler } from '#runs/analysis/worker.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { createMemoryGuard } from './memory.ts';
 
 /* The entry point of the analysis worker in Node. The CLI bundles this file and starts it as a worker thread. */

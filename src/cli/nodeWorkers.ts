@@ -1,8 +1,8 @@
 import { Worker } from 'node:worker_threads';
-import { createLocalWorker } from '../analysis/localWorker.ts';
-import type { AnalysisWorker } from '../analysis/pool.ts';
-import type { AnalysisResponse } from '../analysis/worker.ts';
-import { getWorld } from '../worlds/registry/worlds.ts';
+import { createLocalWorker } from '#runs/analysis/localWorker.ts';
+import type { AnalysisWorker } from '#runs/analysis/pool.ts';
+import type { AnalysisResponse } from '#runs/analysis/worker.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 /**
  * Returns a worker factory for one sweep. The first worker runs on the main thread, which has all code loaded and would

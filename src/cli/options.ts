@@ -1,12 +1,18 @@
-import { parseDurationMs } from '../format/parseDuration.ts';
+import { parseDurationMs } from '#common/format/parseDuration.ts';
 import {
   DURATION_HINT,
   describeMs,
   formatDurationRange,
   getTypedUnitMs,
-} from '../simulation/scenarios/durationRange.ts';
-import type { Checked } from '../simulation/scenarios/types.ts';
-import { accept, describeValue, didYouMean, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
+} from '#engine/simulation/scenarios/durationRange.ts';
+import type { Checked } from '#engine/simulation/scenarios/types.ts';
+import {
+  accept,
+  describeValue,
+  didYouMean,
+  formatAlternatives,
+  refuse,
+} from '#engine/simulation/scenarios/validation.ts';
 import type { CommandSpec } from './commandTable.ts';
 
 /** `flag` takes no value, `value` takes one, and `pairs` takes one or more `name=value`. */

@@ -1,10 +1,10 @@
 import { closeSync, openSync, writeSync } from 'node:fs';
 import process from 'node:process';
-import { formatTime } from '../format/clock.ts';
-import { microsToMs, msToMicros } from '../simulation/kernel/time.ts';
-import type { TraceEntry } from '../simulation/kernel/types.ts';
-import { HOUR_MS } from '../simulation/scenarios/commands.ts';
-import type { SideName } from '../simulation/scenarios/types.ts';
+import { formatTime } from '#common/format/clock.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { HOUR_MS } from '#engine/simulation/scenarios/commands.ts';
+import type { SideName } from '#engine/simulation/scenarios/types.ts';
 
 /** An output stream. `isTTY` distinguishes a terminal from a pipe. */
 export type Sink = {

@@ -1,7 +1,7 @@
-import type { RunObserver } from '../analysis/runObserver.ts';
-import { formatDuration } from '../format/duration.ts';
-import { formatCount } from '../format/format.ts';
-import { msToMicros } from '../simulation/kernel/time.ts';
+import { formatDuration } from '#common/format/duration.ts';
+import { formatCount } from '#common/format/format.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { RunObserver } from '#runs/analysis/runObserver.ts';
 import { type Sink, supportsEscapes } from './output.ts';
 
 /** A quicker command shows no progress. */

@@ -1,9 +1,9 @@
-import { isImportedLog } from '../analysis/fixes/simulatedLog.ts';
-import { isBroken, runScenario } from '../analysis/run.ts';
-import { getErrorGroups } from '../simulation/log-evidence/errorGroup.ts';
-import type { RunResult } from '../simulation/scenarios/runResult.ts';
-import type { Scenario, SideName } from '../simulation/scenarios/types.ts';
-import { accept, refuse } from '../simulation/scenarios/validation.ts';
+import { getErrorGroups } from '#engine/simulation/log-evidence/errorGroup.ts';
+import type { RunResult } from '#engine/simulation/scenarios/runResult.ts';
+import type { Scenario, SideName } from '#engine/simulation/scenarios/types.ts';
+import { accept, refuse } from '#engine/simulation/scenarios/validation.ts';
+import { isImportedLog } from '#runs/analysis/fixes/simulatedLog.ts';
+import { isBroken, runScenario } from '#runs/analysis/run.ts';
 import type { CliCommand } from './context.ts';
 import { writeSidesJson } from './diagnosisOutput.ts';
 import { parseBaseUrl } from './linkCommands.ts';

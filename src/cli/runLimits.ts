@@ -1,7 +1,7 @@
-import { MemoryLimitError } from '../analysis/runObserver.ts';
-import { formatDuration } from '../format/duration.ts';
-import { EventLimitError } from '../simulation/kernel/simulation.ts';
-import { describeEventLimit, getShorterMs } from '../simulation/scenarios/eventLimit.ts';
+import { formatDuration } from '#common/format/duration.ts';
+import { EventLimitError } from '#engine/simulation/kernel/simulation.ts';
+import { describeEventLimit, getShorterMs } from '#engine/simulation/scenarios/eventLimit.ts';
+import { MemoryLimitError } from '#runs/analysis/runObserver.ts';
 import { MAX_RUN_BYTES } from './memory.ts';
 import type { ParsedArgs } from './options.ts';
 

@@ -1,4 +1,4 @@
-import { accept } from '../simulation/scenarios/validation.ts';
+import { accept } from '#engine/simulation/scenarios/validation.ts';
 import { type CliCommand, selectWorlds } from './context.ts';
 import { formatTable, write } from './output.ts';
 

@@ -1,10 +1,9 @@
 /* `--set` and `--vary`, which take the name of one of our parameters or a vendor's key, and `--hold`. */
 
-import type { Variation } from '../analysis/sweep.ts';
-import type { Json, Parameters } from '../simulation/kernel/types.ts';
-import { findParameter, refuseParameter } from '../simulation/scenarios/parameters.ts';
-import { readParameterText } from '../simulation/scenarios/parameterText.ts';
-import type { Checked, World } from '../simulation/scenarios/types.ts';
+import type { Json, Parameters } from '#engine/simulation/kernel/types.ts';
+import { findParameter, refuseParameter } from '#engine/simulation/scenarios/parameters.ts';
+import { readParameterText } from '#engine/simulation/scenarios/parameterText.ts';
+import type { Checked, World } from '#engine/simulation/scenarios/types.ts';
 import {
   accept,
   describeValue,
@@ -12,11 +11,12 @@ import {
   formatAlternatives,
   refuse,
   refuseWithin,
-} from '../simulation/scenarios/validation.ts';
-import { findRowsByKey, getVendorKeys, getWorldStacks, type KeyMatch } from '../vendors/lookup.ts';
-import { readVendorValue } from '../vendors/readValue.ts';
-import type { VendorRow } from '../vendors/row.ts';
-import { STACKS, type StackId } from '../vendors/stacks.ts';
+} from '#engine/simulation/scenarios/validation.ts';
+import { findRowsByKey, getVendorKeys, getWorldStacks, type KeyMatch } from '#engine/vendors/lookup.ts';
+import { readVendorValue } from '#engine/vendors/readValue.ts';
+import type { VendorRow } from '#engine/vendors/row.ts';
+import { STACKS, type StackId } from '#engine/vendors/stacks.ts';
+import type { Variation } from '#runs/analysis/sweep.ts';
 import { isAmbiguousList, restoreCommas } from './commaList.ts';
 import type { ParsedArgs } from './options.ts';
 

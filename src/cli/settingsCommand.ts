@@ -1,10 +1,10 @@
-import { formatExactMs } from '../format/duration.ts';
-import { formatShare } from '../format/format.ts';
-import { writeParameterText } from '../simulation/scenarios/parameterText.ts';
-import type { ParameterDescription, World } from '../simulation/scenarios/types.ts';
-import { accept } from '../simulation/scenarios/validation.ts';
-import { formatVendorDefault } from '../vendors/formatDefault.ts';
-import { getSettingRows, getVendorKeys, getWorldStacks } from '../vendors/lookup.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import { formatShare } from '#common/format/format.ts';
+import { writeParameterText } from '#engine/simulation/scenarios/parameterText.ts';
+import type { ParameterDescription, World } from '#engine/simulation/scenarios/types.ts';
+import { accept } from '#engine/simulation/scenarios/validation.ts';
+import { formatVendorDefault } from '#engine/vendors/formatDefault.ts';
+import { getSettingRows, getVendorKeys, getWorldStacks } from '#engine/vendors/lookup.ts';
 import { type CliCommand, selectWorlds } from './context.ts';
 import { formatTable, wrap, write } from './output.ts';
 

@@ -1,8 +1,8 @@
-import { describeShrinkResult } from '../analysis/descriptions.ts';
-import { runScenario } from '../analysis/run.ts';
-import { shrink } from '../analysis/shrink.ts';
-import { exportScenario } from '../simulation/scenarios/scenario.ts';
-import { accept } from '../simulation/scenarios/validation.ts';
+import { exportScenario } from '#engine/simulation/scenarios/scenario.ts';
+import { accept } from '#engine/simulation/scenarios/validation.ts';
+import { describeShrinkResult } from '#runs/analysis/descriptions.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { shrink } from '#runs/analysis/shrink.ts';
 import { type CliCommand, loadScenarioToShare, parseInvariantOption } from './context.ts';
 import { parseIntegerOption } from './options.ts';
 import { write } from './output.ts';

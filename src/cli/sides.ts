@@ -1,6 +1,6 @@
-import { getSideScenario, SIDES } from '../simulation/scenarios/compare.ts';
-import type { Checked, Scenario, SideName } from '../simulation/scenarios/types.ts';
-import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
+import { getSideScenario, SIDES } from '#engine/simulation/scenarios/compare.ts';
+import type { Checked, Scenario, SideName } from '#engine/simulation/scenarios/types.ts';
+import { accept, describeValue, formatAlternatives, refuse } from '#engine/simulation/scenarios/validation.ts';
 import type { CommandContext } from './context.ts';
 import { indent } from './output.ts';
 

@@ -1,10 +1,10 @@
-import { runSweep } from '../analysis/pool.ts';
-import { isBroken } from '../analysis/run.ts';
-import { planSweep } from '../analysis/sweep.ts';
-import { withSeed } from '../simulation/scenarios/compare.ts';
-import { MAX_SEED } from '../simulation/scenarios/scriptValidation.ts';
-import type { Scenario, World } from '../simulation/scenarios/types.ts';
-import { accept } from '../simulation/scenarios/validation.ts';
+import { withSeed } from '#engine/simulation/scenarios/compare.ts';
+import { MAX_SEED } from '#engine/simulation/scenarios/scriptValidation.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import { accept } from '#engine/simulation/scenarios/validation.ts';
+import { runSweep } from '#runs/analysis/pool.ts';
+import { isBroken } from '#runs/analysis/run.ts';
+import { planSweep } from '#runs/analysis/sweep.ts';
 import { type CliCommand, type CommandContext, loadScenarioOperand } from './context.ts';
 import { countRunThreads } from './memory.ts';
 import { parseRangeOption, parseShardOption } from './options.ts';

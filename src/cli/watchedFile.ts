@@ -1,9 +1,9 @@
 import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
-import { describeOversizedLog, hasLogName, isLog, MAX_LOG_BYTES, NOT_A_LOG } from '../log-parser/file/isLog.ts';
-import { importLog } from '../log-parser/index.ts';
-import { describeJobs } from '../log-parser/report/describeReport.ts';
-import { IS_WORK_FILE, isWorkFile } from '../simulation/scenarios/workFileFormat.ts';
+import { IS_WORK_FILE, isWorkFile } from '#engine/simulation/scenarios/workFileFormat.ts';
+import { describeOversizedLog, hasLogName, isLog, MAX_LOG_BYTES, NOT_A_LOG } from '#tools/log-parser/file/isLog.ts';
+import { importLog } from '#tools/log-parser/index.ts';
+import { describeJobs } from '#tools/log-parser/report/describeReport.ts';
 import { formatLogOverview, formatLogRefusal } from './logOverview.ts';
 
 /** The result of reading a file in a watched folder. */

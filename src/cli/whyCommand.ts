@@ -1,14 +1,14 @@
-import { explain, LOG_QUESTION } from '../analysis/explain.ts';
-import { formatDuration } from '../format/duration.ts';
-import { describeLogReport } from '../log-parser/report/describeReport.ts';
-import type { Diagnosis } from '../narration/fix.ts';
-import type { Answer, WhySubject } from '../narration/why.ts';
-import { plainText } from '../narration/wording.ts';
-import { msToMicros } from '../simulation/kernel/time.ts';
-import type { Micros } from '../simulation/kernel/types.ts';
-import { isAddress } from '../simulation/scenarios/addresses.ts';
-import type { Checked, Scenario, World } from '../simulation/scenarios/types.ts';
-import { accept, describeValue, refuse } from '../simulation/scenarios/validation.ts';
+import { formatDuration } from '#common/format/duration.ts';
+import type { Diagnosis } from '#engine/narration/fix.ts';
+import type { Answer, WhySubject } from '#engine/narration/why.ts';
+import { plainText } from '#engine/narration/wording.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { isAddress } from '#engine/simulation/scenarios/addresses.ts';
+import type { Checked, Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import { accept, describeValue, refuse } from '#engine/simulation/scenarios/validation.ts';
+import { explain, LOG_QUESTION } from '#runs/analysis/explain.ts';
+import { describeLogReport } from '#tools/log-parser/report/describeReport.ts';
 import type { CliCommand, CommandContext, LoadedScenario } from './context.ts';
 import {
   type CommandOutputOptions,

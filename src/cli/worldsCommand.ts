@@ -1,8 +1,8 @@
-import { getCommands } from '../simulation/scenarios/commands.ts';
-import { ENGINE_VERSION } from '../simulation/scenarios/engine.ts';
-import type { Scenario, World } from '../simulation/scenarios/types.ts';
-import { accept, refuse } from '../simulation/scenarios/validation.ts';
-import { getNotModelled } from '../worlds/registry/notModelled.ts';
+import { getCommands } from '#engine/simulation/scenarios/commands.ts';
+import { ENGINE_VERSION } from '#engine/simulation/scenarios/engine.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import { accept, refuse } from '#engine/simulation/scenarios/validation.ts';
+import { getNotModelled } from '#worlds/registry/notModelled.ts';
 import type { CliCommand } from './context.ts';
 import { write } from './output.ts';
 

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readScenarioText } from '../../src/simulation/scenarios/scenarioFile.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { readScenarioText } from '#engine/simulation/scenarios/scenarioFile.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { CheckedRun, findUnmetExpectations } from '../support/checkedRun.ts';
 
 /*

@@ -4,12 +4,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { afterAll, describe, expect, it } from 'vitest';
-import { typescript } from '../../src/cli/build/typescript.ts';
-import type { RuleHost } from '../../src/cli/context.ts';
-import { main } from '../../src/cli/main.ts';
-import { createDeclarations, DECLARATIONS_HEADER } from '../../src/grader/programs/declarations.ts';
-import { findProgram, programs } from '../../src/worlds/registry/programs.ts';
-import { getCallNames, type Program } from '../../src/worlds/shared/programs/program.ts';
+import { typescript } from '#cli/build/typescript.ts';
+import type { RuleHost } from '#cli/context.ts';
+import { main } from '#cli/main.ts';
+import { createDeclarations, DECLARATIONS_HEADER } from '#runs/grader/programs/declarations.ts';
+import { getCallNames, type Program } from '#worlds/common/programs/program.ts';
+import { findProgram, programs } from '#worlds/registry/programs.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep build '));
 afterAll(() => rmSync(folder, { recursive: true }));

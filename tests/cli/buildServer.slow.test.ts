@@ -4,12 +4,12 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { createBuildServer } from '../../src/cli/build/buildServer.ts';
-import { createFileGrader } from '../../src/cli/build/fileGrader.ts';
-import { typescript } from '../../src/cli/build/typescript.ts';
-import type { RuleHost } from '../../src/cli/context.ts';
-import { listen } from '../../src/cli/live/http.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
+import { createBuildServer } from '#cli/build/buildServer.ts';
+import { createFileGrader } from '#cli/build/fileGrader.ts';
+import { typescript } from '#cli/build/typescript.ts';
+import type { RuleHost } from '#cli/context.ts';
+import { listen } from '#cli/live/http.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep served '));
 writeFileSync(join(folder, 'index.html'), '<html lang="en">');

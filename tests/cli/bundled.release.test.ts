@@ -3,11 +3,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { runScenario } from '../../src/analysis/run.ts';
-import { planSweep, runSweepJob } from '../../src/analysis/sweep.ts';
-import { findPreset } from '../../src/simulation/scenarios/catalogue.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { world as workQueue } from '../../src/worlds/work-queue/world.ts';
+import { findPreset } from '#engine/simulation/scenarios/catalogue.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { planSweep, runSweepJob } from '#runs/analysis/sweep.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { world as workQueue } from '#worlds/work-queue/world.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 

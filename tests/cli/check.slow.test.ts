@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { describe, expect, test, vi } from 'vitest';
-import { main } from '../../src/cli/main.ts';
-import { readLink } from '../../src/simulation/scenarios/link.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { main } from '#cli/main.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
-const SAMPLES = join(import.meta.dirname, '../config-check/reader/samples');
+const SAMPLES = join(import.meta.dirname, '../tools/config-check/reader/samples');
 type Expected = {
   stack: string;
   settings?: object;
@@ -135,7 +135,7 @@ test('refuses a file over 1 MB', async () => {
   expect(err).toContain('larger than 1 MB');
 });
 
-const CASES = join(import.meta.dirname, '../config-check/reader/cases');
+const CASES = join(import.meta.dirname, '../tools/config-check/reader/cases');
 type Case = {
   files?: string[];
   stdin?: true;

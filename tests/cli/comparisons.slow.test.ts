@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { isBroken } from '../../src/analysis/run.ts';
-import { COMMAND_NAMES, COMMAND_TABLE } from '../../src/cli/commandTable.ts';
-import { getOptionName } from '../../src/cli/options.ts';
+import { COMMAND_NAMES, COMMAND_TABLE } from '#cli/commandTable.ts';
+import { getOptionName } from '#cli/options.ts';
+import { isBroken } from '#runs/analysis/run.ts';
 import { CALM_AND_FAILING } from '../support/calmAndFailing.ts';
 import { runCli } from '../support/runCli.ts';
 

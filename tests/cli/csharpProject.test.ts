@@ -1,10 +1,10 @@
 import { appendFileSync, copyFileSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { csharp } from '../../src/cli/build/csharp.ts';
-import { prepareProject } from '../../src/cli/build/csharpProject.ts';
-import { chooseSdk } from '../../src/cli/build/dotnet.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
+import { csharp } from '#cli/build/csharp.ts';
+import { prepareProject } from '#cli/build/csharpProject.ts';
+import { chooseSdk } from '#cli/build/dotnet.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import { createRuleHost } from '../dotnet/support.ts';
 import { createFolderWith } from '../support/tempFolder.ts';
 

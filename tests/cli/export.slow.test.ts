@@ -14,11 +14,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { beforeEach, expect, it } from 'vitest';
-import type { RuleHost } from '../../src/cli/context.ts';
-import { main } from '../../src/cli/main.ts';
-import { createProjectZip } from '../../src/export/projectZip.ts';
-import { appendFile } from '../../src/grader/programs/listing.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
+import type { RuleHost } from '#cli/context.ts';
+import { main } from '#cli/main.ts';
+import { createProjectZip } from '#runs/export/projectZip.ts';
+import { appendFile } from '#runs/grader/programs/listing.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 const IDS = ['coordinator', 'worker'];

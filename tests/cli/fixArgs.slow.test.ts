@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { createAttemptsCsv } from '../log-parser/parsedLog.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { CALM_AND_FAILING } from '../support/calmAndFailing.ts';
 import { runCli } from '../support/runCli.ts';
+import { createAttemptsCsv } from '../tools/log-parser/parsedLog.ts';
 
 type FixJson = { set: object; runArgs: string[] | null; link: string };
 type Answer = { failures: { fixes: FixJson[] }[]; actions?: FixJson[]; second?: Answer };

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { exportScenario } from '../../src/simulation/scenarios/scenario.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { exportScenario } from '#engine/simulation/scenarios/scenario.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { CALM_AND_FAILING } from '../support/calmAndFailing.ts';
 import { CSV_WITH_FAILURES } from '../support/csvLog.ts';
 import { runCli } from '../support/runCli.ts';
@@ -110,7 +110,7 @@ test.each([
 
 test.each([
   CSV_WITH_FAILURES,
-  readFileSync(new URL('../log-parser/logs/gives-up-at-the-end-a.jsonl', import.meta.url), 'utf8'),
+  readFileSync(new URL('../tools/log-parser/logs/gives-up-at-the-end-a.jsonl', import.meta.url), 'utf8'),
 ])('offers no fix for log %# in which no retry helped', async (log) => {
   const { status, stdout } = await runFixes(['-', '--json'], log);
   expect(status).toBe(0);

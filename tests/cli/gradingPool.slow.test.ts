@@ -2,11 +2,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
-import { createFileGrader } from '../../src/cli/build/fileGrader.ts';
-import { addRun, createGrade, toResults } from '../../src/cli/build/grade.ts';
-import { createGradingPool, type StartThread } from '../../src/cli/build/gradingPool.ts';
-import type { Compiler } from '../../src/cli/build/language.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
+import { createFileGrader } from '#cli/build/fileGrader.ts';
+import { addRun, createGrade, toResults } from '#cli/build/grade.ts';
+import { createGradingPool, type StartThread } from '#cli/build/gradingPool.ts';
+import type { Compiler } from '#cli/build/language.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep pool '));
 afterAll(() => rmSync(folder, { recursive: true }));

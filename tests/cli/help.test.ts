@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
 import { expect, test, vi } from 'vitest';
-import { detectCommandPrefix } from '../../src/cli/commandPrefix.ts';
-import { COMMAND_NAMES, COMMAND_TABLE } from '../../src/cli/commandTable.ts';
-import { main } from '../../src/cli/main.ts';
-import { parseCommandArgs } from '../../src/cli/options.ts';
-import { packageCommand } from '../../src/package/packageCommand.ts';
+import { detectCommandPrefix } from '#cli/commandPrefix.ts';
+import { COMMAND_NAMES, COMMAND_TABLE } from '#cli/commandTable.ts';
+import { main } from '#cli/main.ts';
+import { parseCommandArgs } from '#cli/options.ts';
+import { packageCommand } from '#common/package/packageCommand.ts';
 
 async function print(line: string, { commandPrefix = 'lockstep', isTTY = false } = {}): Promise<string> {
   let output = '';

@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { COMMAND_TABLE } from '../../src/cli/commandTable.ts';
-import { parseCommandArgs } from '../../src/cli/options.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
+import { COMMAND_TABLE } from '#cli/commandTable.ts';
+import { parseCommandArgs } from '#cli/options.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import { runCommandLine } from '../support/commandLine.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-examples-'));

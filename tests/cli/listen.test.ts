@@ -3,8 +3,8 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { listen } from '../../src/cli/live/http.ts';
-import { createLiveServer } from '../../src/cli/live/server.ts';
+import { listen } from '#cli/live/http.ts';
+import { createLiveServer } from '#cli/live/server.ts';
 import { createStubPage } from '../support/liveServer.ts';
 
 const hasIpv6 = Object.values(networkInterfaces()).some((all) => all?.some(({ address }) => address === '::1'));

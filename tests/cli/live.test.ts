@@ -1,9 +1,9 @@
 import type { NetworkInterfaceInfo } from 'node:os';
 import { test as base, describe, expect } from 'vitest';
-import { rankAddresses } from '../../src/cli/live/addresses.ts';
-import { deriveNotesKey, deriveSessionName } from '../../src/cli/live/guards.ts';
-import { toSiteBaseUrl } from '../../src/cli/live/site.ts';
-import type { SessionUpdate } from '../../src/live-protocol/messages.ts';
+import { rankAddresses } from '#cli/live/addresses.ts';
+import { deriveNotesKey, deriveSessionName } from '#cli/live/guards.ts';
+import { toSiteBaseUrl } from '#cli/live/site.ts';
+import type { SessionUpdate } from '#runs/live-protocol/messages.ts';
 import {
   createHttpClient,
   createStubPage,

@@ -1,8 +1,8 @@
 import { test as base, expect, vi } from 'vitest';
-import { deriveNotesKey, deriveSessionName } from '../../src/cli/live/guards.ts';
-import { main } from '../../src/cli/live/main.ts';
-import { LIVE_LIMITS } from '../../src/live-protocol/limits.ts';
-import type { SessionUpdate } from '../../src/live-protocol/messages.ts';
+import { deriveNotesKey, deriveSessionName } from '#cli/live/guards.ts';
+import { main } from '#cli/live/main.ts';
+import { LIVE_LIMITS } from '#runs/live-protocol/limits.ts';
+import type { SessionUpdate } from '#runs/live-protocol/messages.ts';
 import {
   createHttpClient,
   createStubPage,

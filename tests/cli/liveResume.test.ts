@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
 import { test as base, expect, onTestFinished, vi } from 'vitest';
-import { deriveSessionName } from '../../src/cli/live/guards.ts';
-import { main } from '../../src/cli/live/main.ts';
+import { deriveSessionName } from '#cli/live/guards.ts';
+import { main } from '#cli/live/main.ts';
 import { findFreePort } from '../support/freePort.ts';
 import { createHttpClient, createStubPage, killLiveServer } from '../support/liveServer.ts';
 

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { createSecret } from '../../src/cli/live/guards.ts';
-import { getSecretPath, readSecret, writeSecret } from '../../src/cli/live/secretFile.ts';
+import { createSecret } from '#cli/live/guards.ts';
+import { getSecretPath, readSecret, writeSecret } from '#cli/live/secretFile.ts';
 
 test('keeps a secret for each port in a private file, and ignores a damaged one', () => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-state-'));

@@ -2,7 +2,7 @@ import { appendFileSync, mkdirSync, mkdtempSync, renameSync, rmSync, utimesSync,
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test as base, expect } from 'vitest';
-import { LOG_SETTLE_MS, LogFolder } from '../../src/cli/logFolder.ts';
+import { LOG_SETTLE_MS, LogFolder } from '#cli/logFolder.ts';
 
 const HOUR_AGO_S = Date.now() / 1_000 - 3_600;
 

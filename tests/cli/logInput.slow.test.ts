@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { afterAll, expect, test } from 'vitest';
-import { createLocalWorker } from '../../src/analysis/localWorker.ts';
-import { LOG_SETTLE_MS, LogFolder } from '../../src/cli/logFolder.ts';
-import { main } from '../../src/cli/main.ts';
-import { readWatchedFile } from '../../src/cli/watchedFile.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { LOG_SETTLE_MS, LogFolder } from '#cli/logFolder.ts';
+import { main } from '#cli/main.ts';
+import { readWatchedFile } from '#cli/watchedFile.ts';
+import { createLocalWorker } from '#runs/analysis/localWorker.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-log-input-'));
 afterAll(() => rmSync(folder, { recursive: true }));

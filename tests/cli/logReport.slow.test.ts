@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import { startRun } from '../../src/analysis/run.ts';
-import { main } from '../../src/cli/main.ts';
-import type { LogReport } from '../../src/log-parser/report/logReport.ts';
-import { at, createAttemptsCsv } from '../log-parser/parsedLog.ts';
+import { main } from '#cli/main.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import type { LogReport } from '#tools/log-parser/report/logReport.ts';
 import { runCli } from '../support/runCli.ts';
+import { at, createAttemptsCsv } from '../tools/log-parser/parsedLog.ts';
 
-vi.mock('../../src/analysis/run.ts', { spy: true });
+vi.mock('#runs/analysis/run.ts', { spy: true });
 beforeEach(() => {
   vi.mocked(startRun).mockClear();
 });
@@ -121,7 +121,7 @@ describe('a log with nothing to replay', () => {
 });
 
 describe('a replay guesses nothing', () => {
-  const readLog = (name: string) => readFileSync(`tests/log-parser/reports/${name}`, 'utf8');
+  const readLog = (name: string) => readFileSync(`tests/tools/log-parser/reports/${name}`, 'utf8');
 
   test.each(['sidekiq-code-error-backoff.log', 'sidekiq-row-not-committed.log'])(
     '%s doesn’t show that the backoff is too long',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { main } from '../../src/cli/main.ts';
+import { main } from '#cli/main.ts';
 
 async function runLogs(...args: readonly string[]) {
   const [out, err]: [string[], string[]] = [[], []];

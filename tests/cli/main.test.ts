@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { afterAll, describe, expect, test, vi } from 'vitest';
-import { createLocalWorker } from '../../src/analysis/localWorker.ts';
-import { runScenario } from '../../src/analysis/run.ts';
-import { main } from '../../src/cli/main.ts';
-import { exportScenario } from '../../src/simulation/scenarios/scenario.ts';
-import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
+import { main } from '#cli/main.ts';
+import { exportScenario } from '#engine/simulation/scenarios/scenario.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { createLocalWorker } from '#runs/analysis/localWorker.ts';
+import { runScenario } from '#runs/analysis/run.ts';
 import { belfry, fakeCatalogue, plainInput } from '../support/fakeWorld.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-cli-'));

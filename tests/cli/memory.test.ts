@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { createLocalWorker } from '../../src/analysis/localWorker.ts';
-import { runSweep } from '../../src/analysis/pool.ts';
-import { runScenario } from '../../src/analysis/run.ts';
-import { MemoryLimitError, observeRuns } from '../../src/analysis/runObserver.ts';
-import { countRunThreads, createMemoryGuard } from '../../src/cli/memory.ts';
-import { readLink } from '../../src/simulation/scenarios/link.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { countRunThreads, createMemoryGuard } from '#cli/memory.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { createLocalWorker } from '#runs/analysis/localWorker.ts';
+import { runSweep } from '#runs/analysis/pool.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { MemoryLimitError, observeRuns } from '#runs/analysis/runObserver.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 test.each([
   { cores: 16, gigabytes: 7, threads: 3 },

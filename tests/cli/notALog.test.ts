@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { NOT_A_LOG } from '../../src/log-parser/file/isLog.ts';
+import { NOT_A_LOG } from '#tools/log-parser/file/isLog.ts';
 import { runCli } from '../support/runCli.ts';
 import { createFolderWith } from '../support/tempFolder.ts';
 

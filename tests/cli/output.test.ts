@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
-import { write } from '../../src/cli/output.ts';
+import { write } from '#cli/output.ts';
 
 test('write waits until a slow reader has drained the stream', async () => {
   const stream = new PassThrough({ highWaterMark: 4, encoding: 'utf8' });

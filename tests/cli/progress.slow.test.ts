@@ -1,8 +1,8 @@
 import { Readable } from 'node:stream';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { createLocalWorker } from '../../src/analysis/localWorker.ts';
-import { main } from '../../src/cli/main.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { main } from '#cli/main.ts';
+import { createLocalWorker } from '#runs/analysis/localWorker.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 const ERASE = '\r\u001b[K';
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { checkSubject } from '#tools/config-check/checkSubject.ts';
+import { readLinkedFinding } from '#tools/config-check/linkedFinding.ts';
+import { STACK_CHECKS } from '#tools/config-check/stacks.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { readPins } from '../../scripts/pins/store.ts';
-import { checkSubject } from '../../src/config-check/checkSubject.ts';
-import { readLinkedFinding } from '../../src/config-check/linkedFinding.ts';
-import { STACK_CHECKS } from '../../src/config-check/stacks.ts';
-import { readLink } from '../../src/simulation/scenarios/link.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
 import { listFields } from '../support/jsonFields.ts';
 import { memoize } from '../support/memoize.ts';
 import { findMissingNames } from '../support/releasedNames.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { readPins } from '../../scripts/pins/store.ts';
-import { readLink } from '../../src/simulation/scenarios/link.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
 import { listFields } from '../support/jsonFields.ts';
 import { memoize } from '../support/memoize.ts';
 import { findMissingNames } from '../support/releasedNames.ts';

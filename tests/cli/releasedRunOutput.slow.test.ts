@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import type { RunResult } from '#engine/simulation/scenarios/runResult.ts';
 import { readPins } from '../../scripts/pins/store.ts';
-import type { RunResult } from '../../src/simulation/scenarios/runResult.ts';
 import { memoize } from '../support/memoize.ts';
 import { findMissingNames } from '../support/releasedNames.ts';
 import { runCli } from '../support/runCli.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { runCli } from '../support/runCli.ts';
 
 const getIds = (table: string) =>

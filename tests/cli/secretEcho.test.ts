@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { main as live } from '../../src/cli/live/main.ts';
-import { main as page } from '../../src/cli/live/page.ts';
-import { main as watch } from '../../src/cli/live/watch.ts';
+import { main as live } from '#cli/live/main.ts';
+import { main as page } from '#cli/live/page.ts';
+import { main as watch } from '#cli/live/watch.ts';
 
 afterEach(() => vi.restoreAllMocks());
 

@@ -4,7 +4,7 @@ import { Server } from 'node:http';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import { main } from '../../src/cli/live/start.ts';
+import { main } from '#cli/live/start.ts';
 import { findFreePort } from '../support/freePort.ts';
 import { createFolderWith } from '../support/tempFolder.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findOutage } from '../../src/worlds/registry/outages.ts';
+import { findOutage } from '#worlds/registry/outages.ts';
 import { runCli } from '../support/runCli.ts';
 
 test('a real outage ends with its differences from the simulation and a link to its report', async () => {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { describeUnusedSettings } from '../../src/simulation/scenarios/unusedSettings.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { describeUnusedSettings } from '#engine/simulation/scenarios/unusedSettings.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { runCli } from '../support/runCli.ts';
 
 it('no scenario of the library has a setting without an effect', () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { resolveSiteUrl } from '../../src/cli/input.ts';
+import { resolveSiteUrl } from '#cli/input.ts';
 
 const SITE = 'https://example.org/lockstep/';
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { COMMAND_TABLE } from '../../src/cli/commandTable.ts';
-import { parseCommandArgs } from '../../src/cli/options.ts';
-import { parseVaryOption } from '../../src/cli/settingOptions.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { COMMAND_TABLE } from '#cli/commandTable.ts';
+import { parseCommandArgs } from '#cli/options.ts';
+import { parseVaryOption } from '#cli/settingOptions.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { runCli } from '../support/runCli.ts';
 
 const sim = (line: string) => runCli(line.split(' '));

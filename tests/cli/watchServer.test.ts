@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { test as base, expect } from 'vitest';
-import { createWatchServer } from '../../src/cli/live/watchServer.ts';
+import { createWatchServer } from '#cli/live/watchServer.ts';
 import { createHttpClient, createStubPage, killLiveServer } from '../support/liveServer.ts';
 
 // biome-ignore lint/correctness/noEmptyPattern: Vitest reads from the pattern which fixtures are needed.

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { exportScenario } from '../../src/simulation/scenarios/scenario.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { exportScenario } from '#engine/simulation/scenarios/scenario.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { runCli } from '../support/runCli.ts';
 
 const weak = (args: readonly string[], stdin = '') => runCli(['weak', ...args], stdin);

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { gradeLevel } from '../../src/grader/programs/levels.ts';
-import { programs } from '../../src/worlds/registry/programs.ts';
+import { gradeLevel } from '#runs/grader/programs/levels.ts';
+import { programs } from '#worlds/registry/programs.ts';
 
 import { setUpCompiler } from './support.ts';
 

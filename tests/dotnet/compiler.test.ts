@@ -2,11 +2,11 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { csharp } from '../../src/cli/build/csharp.ts';
-import type { Compiler } from '../../src/cli/build/language.ts';
-import { getLevelScenario, runProgram } from '../../src/grader/programs/levels.ts';
-import type { OpenHost } from '../../src/grader/programs/runtime.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
+import { csharp } from '#cli/build/csharp.ts';
+import type { Compiler } from '#cli/build/language.ts';
+import { getLevelScenario, runProgram } from '#runs/grader/programs/levels.ts';
+import type { OpenHost } from '#runs/grader/programs/runtime.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import { createFolderWith } from '../support/tempFolder.ts';
 import { createRuleHost, expectDotnet, POLLY_VERSION, setUpCompiler } from './support.ts';
 

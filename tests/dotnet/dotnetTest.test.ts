@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeEach, expect, test } from 'vitest';
-import { getCSharpGuide } from '../../src/cli/build/csharpGuide.ts';
-import { prepareProject, saveCommandLocation } from '../../src/cli/build/csharpProject.ts';
-import { packageCommand } from '../../src/package/packageCommand.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
+import { getCSharpGuide } from '#cli/build/csharpGuide.ts';
+import { prepareProject, saveCommandLocation } from '#cli/build/csharpProject.ts';
+import { packageCommand } from '#common/package/packageCommand.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 
 // A shell would expand these names.
 const folder = mkdtempSync(join(tmpdir(), 'lockstep $HOME é '));

@@ -3,7 +3,7 @@ import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
-import { main } from '../../src/cli/main.ts';
+import { main } from '#cli/main.ts';
 import { createFolderWith } from '../support/tempFolder.ts';
 import { createRuleHost, expectDotnet, POLLY_VERSION } from './support.ts';
 

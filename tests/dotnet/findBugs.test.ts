@@ -1,12 +1,12 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { createFileGrader } from '../../src/cli/build/fileGrader.ts';
-import { searchFile } from '../../src/cli/build/fileSearch.ts';
-import { formatSearch } from '../../src/cli/build/searchReport.ts';
-import { getLevelScenario } from '../../src/grader/programs/levels.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
-import { edit } from '../../src/worlds/shared/programs/edits.ts';
+import { createFileGrader } from '#cli/build/fileGrader.ts';
+import { searchFile } from '#cli/build/fileSearch.ts';
+import { formatSearch } from '#cli/build/searchReport.ts';
+import { getLevelScenario } from '#runs/grader/programs/levels.ts';
+import { edit } from '#worlds/common/programs/edits.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import { setUpCompiler } from './support.ts';
 
 const raft = findProgram('raft')!;

@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { getLevelScenario, gradeLevel, runProgram, toMistake } from '../../src/grader/programs/levels.ts';
-import type { OpenHost } from '../../src/grader/programs/runtime.ts';
-import { workerProgram } from '../../src/worlds/work-queue/teaching/program/program.ts';
+import { getLevelScenario, gradeLevel, runProgram, toMistake } from '#runs/grader/programs/levels.ts';
+import type { OpenHost } from '#runs/grader/programs/runtime.ts';
+import { workerProgram } from '#worlds/work-queue/teaching/program/program.ts';
 import { POLLY_VERSION, setUpCompiler } from './support.ts';
 
 const { folder, prepare, compile } = setUpCompiler(workerProgram);

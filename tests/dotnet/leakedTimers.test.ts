@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { gradeLevel } from '../../src/grader/programs/levels.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
+import { gradeLevel } from '#runs/grader/programs/levels.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import { setUpCompiler } from './support.ts';
 
 const program = findProgram('coordinator')!;

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { getLevelScenario, gradeLevel, runProgram } from '../../src/grader/programs/levels.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
-import { edit } from '../../src/worlds/shared/programs/edits.ts';
+import { getLevelScenario, gradeLevel, runProgram } from '#runs/grader/programs/levels.ts';
+import { edit } from '#worlds/common/programs/edits.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import { setUpCompiler } from './support.ts';
 
 /* The mutants translate the model-labelled cases of the same names in tests/programs/cases/raft. */

@@ -1,6 +1,6 @@
 import { cpSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import { findMissingNames } from '../support/releasedNames.ts';
 import {
   listCallFields,

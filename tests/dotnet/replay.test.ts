@@ -3,8 +3,8 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { createFileGrader, type FileGrader } from '../../src/cli/build/fileGrader.ts';
-import { workerProgram } from '../../src/worlds/work-queue/teaching/program/program.ts';
+import { createFileGrader, type FileGrader } from '#cli/build/fileGrader.ts';
+import { workerProgram } from '#worlds/work-queue/teaching/program/program.ts';
 import { expectDotnet, setUpCompiler } from './support.ts';
 
 const program = { ...workerProgram, levels: workerProgram.levels.slice(0, 2) };

@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'vitest';
-import { csharpInterfaces } from '../../src/curriculum/reference/csharp.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import type { Params } from '../../src/worlds/work-queue/model/parameters.ts';
-import { generateRule } from '../../src/worlds/work-queue/teaching/exercises/afterFailure/fromSettings.ts';
+import { csharpInterfaces } from '#engine/curriculum/reference/csharp.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import type { Params } from '#worlds/work-queue/model/parameters.ts';
+import { generateRule } from '#worlds/work-queue/teaching/exercises/afterFailure/fromSettings.ts';
 import { createFolderWith } from '../support/tempFolder.ts';
 import { expectDotnet } from './support.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { getCSharpGuide } from '../../src/cli/build/csharpGuide.ts';
-import { getLevelScenario, runProgram } from '../../src/grader/programs/levels.ts';
-import { programs } from '../../src/worlds/registry/programs.ts';
-import { withEarlyLevel } from '../../src/worlds/shared/programs/earlyLevel.ts';
-import type { Level } from '../../src/worlds/shared/programs/program.ts';
+import { getCSharpGuide } from '#cli/build/csharpGuide.ts';
+import { getLevelScenario, runProgram } from '#runs/grader/programs/levels.ts';
+import { withEarlyLevel } from '#worlds/common/programs/earlyLevel.ts';
+import type { Level } from '#worlds/common/programs/program.ts';
+import { programs } from '#worlds/registry/programs.ts';
 import { createRuleHost, setUpCompiler } from './support.ts';
 
 /** For a solution's own level, and for all levels of the last solution. */

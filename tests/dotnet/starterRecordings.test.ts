@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { getLevelScenario, runProgram } from '../../src/grader/programs/levels.ts';
+import { getLevelScenario, runProgram } from '#runs/grader/programs/levels.ts';
 import { starterSteps } from '../support/starterSteps.ts';
 import { setUpCompiler } from './support.ts';
 

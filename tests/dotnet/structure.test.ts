@@ -1,9 +1,9 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { getLevelScenario, runProgram, toMistake } from '../../src/grader/programs/levels.ts';
-import { locateLine } from '../../src/grader/programs/listing.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
+import { getLevelScenario, runProgram, toMistake } from '#runs/grader/programs/levels.ts';
+import { locateLine } from '#runs/grader/programs/listing.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import { setUpCompiler } from './support.ts';
 
 const program = findProgram('worker')!;

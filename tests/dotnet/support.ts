@@ -2,12 +2,12 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect } from 'vitest';
-import { csharp } from '../../src/cli/build/csharp.ts';
-import { runDotnet } from '../../src/cli/build/dotnet.ts';
-import type { CompiledProgram, Compiler } from '../../src/cli/build/language.ts';
-import type { RuleHost } from '../../src/cli/context.ts';
-import type { OpenHost } from '../../src/grader/programs/runtime.ts';
-import type { Program } from '../../src/worlds/shared/programs/program.ts';
+import { csharp } from '#cli/build/csharp.ts';
+import { runDotnet } from '#cli/build/dotnet.ts';
+import type { CompiledProgram, Compiler } from '#cli/build/language.ts';
+import type { RuleHost } from '#cli/context.ts';
+import type { OpenHost } from '#runs/grader/programs/runtime.ts';
+import type { Program } from '#worlds/common/programs/program.ts';
 
 export const POLLY_VERSION = '8.9.1';
 

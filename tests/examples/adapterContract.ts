@@ -5,7 +5,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import type { LanguageId } from '../../src/grader/programs/servedFile.ts';
+import type { LanguageId } from '#runs/grader/programs/servedFile.ts';
 import { createWorkerSettings, prepareProbe } from './probe.ts';
 
 type Body = Record<string, string>;

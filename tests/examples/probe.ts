@@ -7,8 +7,8 @@ import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, onTestFinished } from 'vitest';
+import type { LanguageId } from '#runs/grader/programs/servedFile.ts';
 import type { ProgramKind } from '../../examples/chaos/program.ts';
-import type { LanguageId } from '../../src/grader/programs/servedFile.ts';
 
 const PROBES = 'tests/examples/probes';
 

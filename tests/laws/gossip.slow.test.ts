@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Address, Command } from '../../src/simulation/kernel/types.ts';
+import type { Address, Command } from '#engine/simulation/kernel/types.ts';
 import {
   arbitraryFraction,
   type GeneratedScenario,

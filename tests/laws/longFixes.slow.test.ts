@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { getInvariantResults, getMetricValues, startRun } from '../../src/analysis/run.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
-import { unlimitedJobsFrom } from '../../src/simulation/scenarios/preset.ts';
-import type { Scenario, ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
-import { getHarmRules } from '../../src/worlds/registry/harms.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { worldLoaders } from '../../src/worlds/registry/loaders.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import { unlimitedJobsFrom } from '#engine/simulation/scenarios/preset.ts';
+import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { getInvariantResults, getMetricValues, startRun } from '#runs/analysis/run.ts';
+import { getHarmRules } from '#worlds/registry/harms.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { worldLoaders } from '#worlds/registry/loaders.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 /*
  * Runs the scenario behind each "Try the fix" ten times as long, with work arriving throughout. The library's tests

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { formatAnswer } from '../../src/narration/why.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { formatAnswer } from '#engine/narration/why.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { createScenario } from '../support/askWhy.ts';
 import { lawOptions } from '../support/generatedScenario.ts';
 import { arbitraryOverlappingFaults, askEverything } from '../support/overlappingFaults.ts';

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { viewingToMicros } from '../../src/playback/playground.ts';
-import { getProcess } from '../../src/simulation/kernel/processLookup.ts';
-import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
-import { writeLink } from '../../src/simulation/scenarios/link.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import type { Statement } from '../../src/worlds/shared-state/model/sql/statement.ts';
-import type { View } from '../../src/worlds/shared-state/model/types.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { writeLink } from '#engine/simulation/scenarios/link.ts';
+import { viewingToMicros } from '#runs/playback/playground.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import type { Statement } from '#worlds/shared-state/model/sql/statement.ts';
+import type { View } from '#worlds/shared-state/model/types.ts';
 import { startBareRun } from '../support/leanRuns.ts';
 import { openPlayground, type PlaygroundDriver, SETUP_IDS } from '../support/playground/driver.ts';
 import { actAtRandom, createRandom } from '../support/playground/randomAction.ts';

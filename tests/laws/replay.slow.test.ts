@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, it } from 'vitest';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { arbitraryDraft } from '../support/arbitraryDraft.ts';
 import { arbitraryFraction, lawOptions, playLive } from '../support/generatedScenario.ts';
 import { sameAsLive, sameFromSnapshots } from '../support/laws.ts';

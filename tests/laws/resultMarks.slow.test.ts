@@ -1,12 +1,12 @@
 import { scaleLinear } from 'd3-scale';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Box, overlap } from '../../src/scene/parts/box.ts';
-import { drawResult, type ResultInput } from '../../src/scene/result/drawResult.ts';
-import type { Evidence } from '../../src/scene/result/evidence.ts';
-import { FACT_SEVERITY, type ResultFact, type WorldFacts } from '../../src/scene/result/fact.ts';
-import { drawOutcomes } from '../../src/scene/result/outcomes/drawOutcomes.ts';
-import type { Mark } from '../../src/scene/scene.ts';
+import { type Box, overlap } from '#engine/scene/parts/box.ts';
+import { drawResult, type ResultInput } from '#engine/scene/result/drawResult.ts';
+import type { Evidence } from '#engine/scene/result/evidence.ts';
+import { FACT_SEVERITY, type ResultFact, type WorldFacts } from '#engine/scene/result/fact.ts';
+import { drawOutcomes } from '#engine/scene/result/outcomes/drawOutcomes.ts';
+import type { Mark } from '#engine/scene/scene.ts';
 import { getWords } from '../support/legibleResult.ts';
 import '../support/propertySeed.ts';
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { runScenario } from '../../src/analysis/run.ts';
-import { draw } from '../../src/simulation/kernel/random.ts';
-import type { Json } from '../../src/simulation/kernel/types.ts';
-import { getDefaultParameters, getSliderMax } from '../../src/simulation/scenarios/parameters.ts';
-import type { ParameterDescription, Scenario, ScenarioEntry, World } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { draw } from '#engine/simulation/kernel/random.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import { getDefaultParameters, getSliderMax } from '#engine/simulation/scenarios/parameters.ts';
+import type { ParameterDescription, Scenario, ScenarioEntry, World } from '#engine/simulation/scenarios/types.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
 /*
  * In every world, a user may move any slider to its extremes and back during a run. That must never abort the run, nor

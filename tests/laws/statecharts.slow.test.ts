@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { AnyStateNode } from 'xstate';
-import { startRun } from '../../src/analysis/run.ts';
-import { fitChart } from '../../src/features/views/States/fitChart.ts';
-import { createStatechart, getArrowId, listStates, OFF } from '../../src/simulation/machines/statechart.ts';
-import { getSideScenario, SIDES } from '../../src/simulation/scenarios/compare.ts';
-import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { createStatechart, getArrowId, listStates, OFF } from '#engine/simulation/machines/statechart.ts';
+import { getSideScenario, SIDES } from '#engine/simulation/scenarios/compare.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import { fitChart } from '#page/features/views/States/fitChart.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { getMachines, recordCharts } from '../support/statecharts.ts';
 import { arbitraryUserInteraction, playUserInteraction } from '../support/userInteractions.ts';
 

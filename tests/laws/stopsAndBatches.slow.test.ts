@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { narrate } from '../../src/analysis/narrate.ts';
-import type { Parameters } from '../../src/simulation/kernel/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { world } from '../../src/worlds/work-queue/world.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import { narrate } from '#runs/analysis/narrate.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { world } from '#worlds/work-queue/world.ts';
 import { lawOptions } from '../support/generatedScenario.ts';
 import { arbitraryUserInteraction, playUserInteraction } from '../support/userInteractions.ts';
 import { findWhyProblems } from '../support/whyLaw.ts';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { checkCauses, toSmallest } from '../support/causeLaw.ts';
 import { lawOptions } from '../support/generatedScenario.ts';
 import { arbitraryUserInteraction } from '../support/userInteractions.ts';

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { explain } from '../../src/analysis/explain.ts';
-import { recordRun } from '../../src/analysis/record.ts';
-import { RunHistory } from '../../src/narration/runHistory.ts';
-import { type Answer, formatAnswer, type WhySubject } from '../../src/narration/why.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { RunHistory } from '#engine/narration/runHistory.ts';
+import { type Answer, formatAnswer, type WhySubject } from '#engine/narration/why.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { explain } from '#runs/analysis/explain.ts';
+import { recordRun } from '#runs/analysis/record.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { createScenario } from '../support/askWhy.ts';
 import { openFirstSide } from '../support/openLink.ts';
 import { askEverything } from '../support/overlappingFaults.ts';

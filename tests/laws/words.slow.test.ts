@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { failurePages } from '../../src/app/failurePages.prepared.ts';
-import { glossary } from '../../src/curriculum/glossary.ts';
-import { RECIPES } from '../../src/recipes/index.ts';
-import { getForWorld } from '../../src/worlds/registry/ids.ts';
-import { PLAYGROUNDS } from '../../src/worlds/registry/playgrounds.ts';
-import { worlds } from '../../src/worlds/registry/worlds.ts';
-import { TRANSIENT_REASON } from '../../src/worlds/shared/model/workItem.ts';
-import { STORE_NO_ANSWER_REASON } from '../../src/worlds/work-queue/model/protocol/worker.ts';
+import { glossary } from '#engine/curriculum/glossary.ts';
+import { RECIPES } from '#engine/recipes/index.ts';
+import { failurePages } from '#page/app/failurePages.prepared.ts';
+import { TRANSIENT_REASON } from '#worlds/common/model/workItem.ts';
+import { getForWorld } from '#worlds/registry/ids.ts';
+import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
+import { worlds } from '#worlds/registry/worlds.ts';
+import { STORE_NO_ANSWER_REASON } from '#worlds/work-queue/model/protocol/worker.ts';
 import { collectLabels, collectProse, type SourceText } from '../support/prose.ts';
 
 /** Phrases that sound translated, each with advice on what to write instead. */
@@ -40,8 +40,8 @@ const texts = collectProse('src').filter(
     !recipeCode.has(toLetters(text)) &&
     text !== TRANSIENT_REASON &&
     text !== STORE_NO_ANSWER_REASON &&
-    !where.startsWith('src/state/migrations/formerQuestions.ts') &&
-    !where.startsWith('src/curriculum/glossary.ts'),
+    !where.startsWith('src/page/state/migrations/formerQuestions.ts') &&
+    !where.startsWith('src/engine/curriculum/glossary.ts'),
 );
 const findMatches = (phrase: RegExp, candidates: readonly SourceText[]) =>
   candidates.flatMap(({ where, text }) => {
@@ -88,7 +88,7 @@ const NAME_RULES: readonly NameRule[] = [
   {
     say: 'playground',
     not: /\bsandbox(?:es)?\b(?![=-])/i,
-    except: ['src/app/pages/CSharpPrograms.tsx', 'src/features/share/EmbedOption.tsx'],
+    except: ['src/page/app/pages/CSharpPrograms.tsx', 'src/page/features/share/EmbedOption.tsx'],
   },
   // `preset` and `world` are fields of scenario files, and `worlds` is a command. Error messages name them.
   { say: 'scenario', not: /\b(?:a|the|this|each|another) preset\b/i },

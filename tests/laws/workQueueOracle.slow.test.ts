@@ -1,14 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import type { WorldView } from '../../src/simulation/kernel/types.ts';
-import type { ProducerData } from '../../src/worlds/shared/model/producer.ts';
-import type { ResultStoreData } from '../../src/worlds/shared/model/resultStore.ts';
-import type {
-  BrokerDisk,
-  DeadLetterQueue,
-  ImageWorker,
-  WorkTracker,
-} from '../../src/worlds/work-queue/model/protocol/index.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { WorldView } from '#engine/simulation/kernel/types.ts';
+import type { ProducerData } from '#worlds/common/model/producer.ts';
+import type { ResultStoreData } from '#worlds/common/model/resultStore.ts';
+import type { BrokerDisk, DeadLetterQueue, ImageWorker, WorkTracker } from '#worlds/work-queue/model/protocol/index.ts';
 import { WorkQueueRun } from '../support/workQueue.ts';
 import { type ChaosScenario, createChaosScenario, FAULTS_END_MS } from '../support/workQueueChaos.ts';
 

@@ -1,11 +1,11 @@
-import { createSimulation, msToMicros, type Parameters, type TraceEntry } from '../../src/simulation/kernel/index.ts';
-import { draw } from '../../src/simulation/kernel/random.ts';
-import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
-import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
-import type { ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
-import { leaderElectionCheckers } from '../../src/worlds/leader-election/model/invariants/index.ts';
-import { strategies } from '../../src/worlds/leader-election/model/protocol/index.ts';
-import { world as leaderElection } from '../../src/worlds/leader-election/world.ts';
+import { createSimulation, msToMicros, type Parameters, type TraceEntry } from '#engine/simulation/kernel/index.ts';
+import { draw } from '#engine/simulation/kernel/random.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import { toKernelScript } from '#engine/simulation/scenarios/scenario.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { leaderElectionCheckers } from '#worlds/leader-election/model/invariants/index.ts';
+import { strategies } from '#worlds/leader-election/model/protocol/index.ts';
+import { world as leaderElection } from '#worlds/leader-election/world.ts';
 
 /*
  * Experiments that compare the leader election world with the guarantees of real lock services. Most run without jobs,

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { getDesiredWorkers } from '../../src/worlds/distribution/model/protocol/autoscaler.ts';
-import { allowsRequest, CLOSED, recordOutcome } from '../../src/worlds/distribution/model/protocol/breaker.ts';
-import type { Breaker } from '../../src/worlds/distribution/model/protocol/dispatcher.ts';
-import { backoffDelayMs } from '../../src/worlds/work-queue/model/protocol/retries/exponential.ts';
+import { getDesiredWorkers } from '#worlds/load-balancing/model/protocol/autoscaler.ts';
+import { allowsRequest, CLOSED, recordOutcome } from '#worlds/load-balancing/model/protocol/breaker.ts';
+import type { Breaker } from '#worlds/load-balancing/model/protocol/dispatcher.ts';
+import { backoffDelayMs } from '#worlds/work-queue/model/protocol/retries/exponential.ts';
 import { DistributionRun, set, uploads } from '../support/distribution.ts';
 import { NO_DELAY, WorkQueueRun } from '../support/workQueue.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { library } from '../../src/worlds/registry/library.ts';
+import { library } from '#worlds/registry/library.ts';
 import { findUnmetExpectations } from '../support/checkedRun.ts';
 
 const replay = library.find(({ preset }) => preset === 'your-queue')!;

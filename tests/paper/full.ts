@@ -1,10 +1,10 @@
 import { availableParallelism } from 'node:os';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
-import type { Parameters } from '../../src/simulation/kernel/index.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { getElectionTimeLimitMs } from '../../src/worlds/leader-election/model/invariants/timeLimit.ts';
-import type { Params as ElectionParams } from '../../src/worlds/leader-election/model/parameters.ts';
-import { library } from '../../src/worlds/registry/library.ts';
+import type { Parameters } from '#engine/simulation/kernel/index.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { getElectionTimeLimitMs } from '#worlds/leader-election/model/invariants/timeLimit.ts';
+import type { Params as ElectionParams } from '#worlds/leader-election/model/parameters.ts';
+import { library } from '#worlds/registry/library.ts';
 import { findUnmetExpectations } from '../support/checkedRun.ts';
 import {
   acceptsStaleWrite,

@@ -1,6 +1,6 @@
-import { createSimulation, msToMicros, type Parameters, type TraceEntry } from '../../src/simulation/kernel/index.ts';
-import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
-import { world as distribution } from '../../src/worlds/distribution/world.ts';
+import { createSimulation, msToMicros, type Parameters, type TraceEntry } from '#engine/simulation/kernel/index.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import { world as distribution } from '#worlds/load-balancing/world.ts';
 import { SERVICE_MS } from './queueModels.ts';
 
 /** A published mean time in the system, in service times. */

@@ -5,8 +5,8 @@ import {
   msToMicros,
   type Parameters,
   type Process,
-} from '../../src/simulation/kernel/index.ts';
-import { backoffDelayMs, type Jitter } from '../../src/worlds/work-queue/model/protocol/retries/exponential.ts';
+} from '#engine/simulation/kernel/index.ts';
+import { backoffDelayMs, type Jitter } from '#worlds/work-queue/model/protocol/retries/exponential.ts';
 
 /**
  * Clients that each update the same row once, with optimistic concurrency control: read the version, write

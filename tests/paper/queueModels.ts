@@ -1,5 +1,5 @@
-import { createSimulation, msToMicros, type Parameters, type TraceEntry } from '../../src/simulation/kernel/index.ts';
-import { world as workQueue } from '../../src/worlds/work-queue/world.ts';
+import { createSimulation, msToMicros, type Parameters, type TraceEntry } from '#engine/simulation/kernel/index.ts';
+import { world as workQueue } from '#worlds/work-queue/world.ts';
 
 /**
  * The time unit of the textbook queueing models: the mean service time. The models run on the real work queue world,

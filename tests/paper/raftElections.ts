@@ -1,10 +1,10 @@
-import { createSimulation, msToMicros } from '../../src/simulation/kernel/index.ts';
-import { draw } from '../../src/simulation/kernel/random.ts';
-import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
-import { leaderWithin } from '../../src/worlds/replicated-queue/model/invariants/liveness.ts';
-import type { RaftMessage } from '../../src/worlds/replicated-queue/model/protocol/index.ts';
-import type { RaftView } from '../../src/worlds/replicated-queue/model/types.ts';
-import { world as replicatedQueue } from '../../src/worlds/replicated-queue/world.ts';
+import { createSimulation, msToMicros } from '#engine/simulation/kernel/index.ts';
+import { draw } from '#engine/simulation/kernel/random.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import { leaderWithin } from '#worlds/raft/model/invariants/liveness.ts';
+import type { RaftMessage } from '#worlds/raft/model/protocol/index.ts';
+import type { RaftView } from '#worlds/raft/model/types.ts';
+import { world as replicatedQueue } from '#worlds/raft/world.ts';
 
 /**
  * The setup of Figure 16 of the Raft paper (Ongaro and Ousterhout, ATC 2014; also in Ongaro's dissertation, 9.3): five

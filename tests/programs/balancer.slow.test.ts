@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { recordRun } from '../../src/analysis/record.ts';
-import { startRun } from '../../src/analysis/run.ts';
-import type { FailureTexts } from '../../src/failures/failureTexts.ts';
-import { getEvidence } from '../../src/grader/programs/evidenceCards.ts';
-import { getLevelScenario, getProgramWorld, runProgram } from '../../src/grader/programs/levels.ts';
-import { failureTexts } from '../../src/worlds/distribution/explanations/failures/texts/index.ts';
-import { type DistributionTotals, distributionTotals } from '../../src/worlds/distribution/model/metrics/totals.ts';
-import * as code from '../../src/worlds/distribution/teaching/program/solutions.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
-import type { Harm } from '../../src/worlds/shared/programs/program.ts';
+import type { FailureTexts } from '#engine/failures/failureTexts.ts';
+import { recordRun } from '#runs/analysis/record.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { getEvidence } from '#runs/grader/programs/evidenceCards.ts';
+import { getLevelScenario, getProgramWorld, runProgram } from '#runs/grader/programs/levels.ts';
+import type { Harm } from '#worlds/common/programs/program.ts';
+import { failureTexts } from '#worlds/load-balancing/explanations/failures/texts/index.ts';
+import { type DistributionTotals, distributionTotals } from '#worlds/load-balancing/model/metrics/totals.ts';
+import * as code from '#worlds/load-balancing/teaching/program/solutions.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import { compile, findFailure } from './support.ts';
 
 const program = findProgram('balancer')!;

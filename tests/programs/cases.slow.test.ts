@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { programs } from '../../src/worlds/registry/programs.ts';
+import { programs } from '#worlds/registry/programs.ts';
 import { IS_FULL_SWEEP } from '../support/fullSweep.ts';
 import { findFailure } from './support.ts';
 

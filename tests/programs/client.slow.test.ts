@@ -1,26 +1,21 @@
 import { describe, expect, test } from 'vitest';
-import { startRun } from '../../src/analysis/run.ts';
-import { getNodeActions } from '../../src/features/stage/menu/nodeActions.ts';
-import { getToolEffect } from '../../src/features/stage/tools/tools.ts';
-import { formatCard, getEvidence } from '../../src/grader/programs/evidenceCards.ts';
-import { getLevelScenario, getProgramWorld, runProgram } from '../../src/grader/programs/levels.ts';
-import type { SessionState } from '../../src/playback/types.ts';
-import { placeRing } from '../../src/scene/ring.ts';
-import type { LayoutGroup } from '../../src/scene/sceneDescription.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { getWorldModule } from '../../src/state/worldModules.ts';
-import { failureTextsByWorld } from '../../src/worlds/registry/failureTexts.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
-import type { RaftView } from '../../src/worlds/replicated-queue/model/types.ts';
-import { getLogsProps } from '../../src/worlds/replicated-queue/picture/logProps.ts';
-import { getMessageAppearance } from '../../src/worlds/replicated-queue/picture/messages.ts';
-import { getRingGroup } from '../../src/worlds/replicated-queue/picture/stage.ts';
-import {
-  EXACTLY_ONCE,
-  FAILOVER,
-  STALE_READ,
-  STARTER,
-} from '../../src/worlds/replicated-queue/teaching/program/solutions.ts';
+import { placeRing } from '#engine/scene/ring.ts';
+import type { LayoutGroup } from '#engine/scene/sceneDescription.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { getNodeActions } from '#page/features/stage/menu/nodeActions.ts';
+import { getToolEffect } from '#page/features/stage/tools/tools.ts';
+import { getWorldModule } from '#page/state/worldModules.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { formatCard, getEvidence } from '#runs/grader/programs/evidenceCards.ts';
+import { getLevelScenario, getProgramWorld, runProgram } from '#runs/grader/programs/levels.ts';
+import type { SessionState } from '#runs/playback/types.ts';
+import type { RaftView } from '#worlds/raft/model/types.ts';
+import { getLogsProps } from '#worlds/raft/picture/logProps.ts';
+import { getMessageAppearance } from '#worlds/raft/picture/messages.ts';
+import { getRingGroup } from '#worlds/raft/picture/stage.ts';
+import { EXACTLY_ONCE, FAILOVER, STALE_READ, STARTER } from '#worlds/raft/teaching/program/solutions.ts';
+import { failureTextsByWorld } from '#worlds/registry/failureTexts.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import { compile } from './support.ts';
 
 const program = findProgram('client')!;

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { startRun } from '../../src/analysis/run.ts';
-import { unsimulatedFailures } from '../../src/failures/unsimulated/index.ts';
-import { selectEvidence } from '../../src/grader/programs/evidence.ts';
-import { getEvidence } from '../../src/grader/programs/evidenceCards.ts';
-import { getLevelScenario, getProgramWorld, runProgram } from '../../src/grader/programs/levels.ts';
-import type { Context } from '../../src/worlds/leader-election/picture/context.ts';
-import { getCoordinatorProps } from '../../src/worlds/leader-election/picture/coordinatorProps.ts';
-import { getGateProps } from '../../src/worlds/leader-election/picture/gateProps.ts';
-import { getLegend } from '../../src/worlds/leader-election/picture/legend.ts';
-import { FROZEN, LONG_JOB, ONE_LEADER, STARTER } from '../../src/worlds/leader-election/teaching/program/solutions.ts';
-import { failureTextsByWorld } from '../../src/worlds/registry/failureTexts.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
+import { unsimulatedFailures } from '#engine/failures/unsimulated/index.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { selectEvidence } from '#runs/grader/programs/evidence.ts';
+import { getEvidence } from '#runs/grader/programs/evidenceCards.ts';
+import { getLevelScenario, getProgramWorld, runProgram } from '#runs/grader/programs/levels.ts';
+import type { Context } from '#worlds/leader-election/picture/context.ts';
+import { getCoordinatorProps } from '#worlds/leader-election/picture/coordinatorProps.ts';
+import { getGateProps } from '#worlds/leader-election/picture/gateProps.ts';
+import { getLegend } from '#worlds/leader-election/picture/legend.ts';
+import { FROZEN, LONG_JOB, ONE_LEADER, STARTER } from '#worlds/leader-election/teaching/program/solutions.ts';
+import { failureTextsByWorld } from '#worlds/registry/failureTexts.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import { compile } from './support.ts';
 
 const program = findProgram('coordinator')!;

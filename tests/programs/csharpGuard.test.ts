@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { keepGuard } from '../../src/grader/programs/csharpGuard.ts';
+import { keepGuard } from '#runs/grader/programs/csharpGuard.ts';
 
 test.each([
   ['class Old;\n', 'class New;\n'],

@@ -1,13 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { openProgramDraft as openDraft } from '../../src/features/programs/draft.ts';
-import {
-  deleteVersions,
-  MAX_MINOR_VERSIONS,
-  MAX_VERSION_CHARACTERS,
-  MAX_VERSIONS,
-} from '../../src/state/texts/draft.ts';
-import { isTextUnsaved, readSavedText, retrySavingText } from '../../src/state/texts/savedText.ts';
-import { workerProgram as program } from '../../src/worlds/work-queue/teaching/program/program.ts';
+import { openProgramDraft as openDraft } from '#page/features/programs/draft.ts';
+import { deleteVersions, MAX_MINOR_VERSIONS, MAX_VERSION_CHARACTERS, MAX_VERSIONS } from '#page/state/texts/draft.ts';
+import { isTextUnsaved, readSavedText, retrySavingText } from '#page/state/texts/savedText.ts';
+import { workerProgram as program } from '#worlds/work-queue/teaching/program/program.ts';
 
 const KEY = 'lockstep.build.worker';
 const listVersions = () => readSavedText(KEY).versions.map(({ code }) => code);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { getLevelScenario, runProgram } from '../../src/grader/programs/levels.ts';
-import { programs } from '../../src/worlds/registry/programs.ts';
-import { withEarlyLevel } from '../../src/worlds/shared/programs/earlyLevel.ts';
+import { getLevelScenario, runProgram } from '#runs/grader/programs/levels.ts';
+import { withEarlyLevel } from '#worlds/common/programs/earlyLevel.ts';
+import { programs } from '#worlds/registry/programs.ts';
 import { compile } from './support.ts';
 
 const program = withEarlyLevel(programs.find(({ id }) => id === 'coordinator')!, 'frozen');

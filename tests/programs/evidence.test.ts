@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { type EvidenceQuery, listCalls } from '../../src/grader/programs/evidence.ts';
+import type { Json, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { type EvidenceQuery, listCalls } from '#runs/grader/programs/evidence.ts';
 import {
   findDecisiveCard,
   formatCard,
   getCardAt,
   getEvidence,
   getResultMicros,
-} from '../../src/grader/programs/evidenceCards.ts';
-import type { Json, TraceEntry } from '../../src/simulation/kernel/types.ts';
+} from '#runs/grader/programs/evidenceCards.ts';
 
 type CallOptions = { by?: string; args?: Json[]; subject?: string; gets?: string; value?: Json; throws?: string };
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { startRun } from '../../src/analysis/run.ts';
-import { getLevelScenario, getProgramWorld, runProgram } from '../../src/grader/programs/levels.ts';
-import { getStatusLabel } from '../../src/scene/faults.ts';
-import { faultPeriodsMetric } from '../../src/simulation/metrics/faultPeriods.ts';
-import type { FaultTimeline } from '../../src/simulation/metrics/faultTimeline.ts';
-import { programs } from '../../src/worlds/registry/programs.ts';
+import { getStatusLabel } from '#engine/scene/faults.ts';
+import { faultPeriodsMetric } from '#engine/simulation/metrics/faultPeriods.ts';
+import type { FaultTimeline } from '#engine/simulation/metrics/faultTimeline.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { getLevelScenario, getProgramWorld, runProgram } from '#runs/grader/programs/levels.ts';
+import { programs } from '#worlds/registry/programs.ts';
 import { compile } from './support.ts';
 
 describe.each(programs)('$id', (program) => {

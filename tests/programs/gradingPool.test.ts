@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { gradeLevels } from '../../src/features/programs/gradingPool.ts';
-import { type BatchResult, createGradingQueue } from '../../src/features/programs/gradingQueue.ts';
-import type { ToCodeWorker } from '../../src/grader/codeWorker.ts';
-import type { CodeEvent, SeedBatch } from '../../src/grader/messages.ts';
-import { getPoolSize } from '../../src/grader/programs/poolSize.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
+import { gradeLevels } from '#page/features/programs/gradingPool.ts';
+import { type BatchResult, createGradingQueue } from '#page/features/programs/gradingQueue.ts';
+import type { ToCodeWorker } from '#runs/grader/codeWorker.ts';
+import type { CodeEvent, SeedBatch } from '#runs/grader/messages.ts';
+import { getPoolSize } from '#runs/grader/programs/poolSize.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 
 test('the pool leaves one core free if there are more than two', () => {
   expect([1, 2, 3, 4, 16].map(getPoolSize)).toEqual([1, 2, 2, 3, 4]);

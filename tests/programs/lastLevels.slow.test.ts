@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { getLevelScenario, runProgram } from '../../src/grader/programs/levels.ts';
-import { programs } from '../../src/worlds/registry/programs.ts';
+import { getLevelScenario, runProgram } from '#runs/grader/programs/levels.ts';
+import { programs } from '#worlds/registry/programs.ts';
 import { compile } from './support.ts';
 
 /** The other tests give a right program only its first seeds, which every release has had. */

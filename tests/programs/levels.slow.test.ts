@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { runScenario } from '../../src/analysis/run.ts';
+import { checkChange } from '#engine/simulation/scenarios/scriptValidation.ts';
+import { runScenario } from '#runs/analysis/run.ts';
 import {
   getLevelScenario,
   getProgramWorld,
   gradeLevel,
   replayProgram,
   runProgram,
-} from '../../src/grader/programs/levels.ts';
-import { checkChange } from '../../src/simulation/scenarios/scriptValidation.ts';
-import { programs } from '../../src/worlds/registry/programs.ts';
+} from '#runs/grader/programs/levels.ts';
+import { programs } from '#worlds/registry/programs.ts';
 import { compile, findFailure } from './support.ts';
 
 test('each level’s solution has its pinned trace, on which shared tapes depend', async () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { appendFile, formatFileAndLine, locateLine, withFileNames } from '../../src/grader/programs/listing.ts';
+import { appendFile, formatFileAndLine, locateLine, withFileNames } from '#runs/grader/programs/listing.ts';
 
 const listing = appendFile(appendFile('a\nb', 'my parts/B.cs', 'c\nd'), 'C.cs', 'e');
 

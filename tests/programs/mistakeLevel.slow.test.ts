@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { handleProgramRequest } from '../../src/grader/programs/requests.ts';
-import { loadEngine } from '../../src/grader/sandbox/sandbox.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
+import { handleProgramRequest } from '#runs/grader/programs/requests.ts';
+import { loadEngine } from '#runs/grader/sandbox/sandbox.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import { runCommandLine } from '../support/commandLine.ts';
 
 const engine = await loadEngine(readFileSync('node_modules/quickjs-wasi/quickjs.wasm'));

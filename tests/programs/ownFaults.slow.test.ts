@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { describeFailure, getEvidence } from '../../src/grader/programs/evidenceCards.ts';
-import { getLevelScenario, runProgram } from '../../src/grader/programs/levels.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { describeFailure, getEvidence } from '#runs/grader/programs/evidenceCards.ts';
+import { getLevelScenario, runProgram } from '#runs/grader/programs/levels.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import { compile } from './support.ts';
 
 /** Runs free play with the solution of the given level, or else of the last. */

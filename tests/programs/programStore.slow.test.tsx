@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { type BrowserStore, createBrowserStore } from '../../src/features/programs/browserStore.ts';
-import { readOwnFaults } from '../../src/features/programs/ownFaults.ts';
-import { programModules } from '../../src/features/programs/programModules.ts';
-import { keepRunForReload } from '../../src/features/programs/reloadedRun.ts';
-import { getLoadedWorld } from '../../src/state/catalogues.ts';
-import { readProgramLink } from '../../src/state/programLink.ts';
-import { readPassedLevels } from '../../src/state/programProgress.ts';
-import { parseRoute } from '../../src/state/route.ts';
+import { type BrowserStore, createBrowserStore } from '#page/features/programs/browserStore.ts';
+import { readOwnFaults } from '#page/features/programs/ownFaults.ts';
+import { programModules } from '#page/features/programs/programModules.ts';
+import { keepRunForReload } from '#page/features/programs/reloadedRun.ts';
+import { getLoadedWorld } from '#page/state/catalogues.ts';
+import { readProgramLink } from '#page/state/programLink.ts';
+import { readPassedLevels } from '#page/state/programProgress.ts';
+import { parseRoute } from '#page/state/route.ts';
 
 const worker = await programModules.get('worker')!.load();
 const raft = await programModules.get('raft')!.load();

@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { addRun, createGrade } from '../../src/cli/build/grade.ts';
-import type { ProgramFile } from '../../src/cli/build/language.ts';
-import { formatGrade, formatNextSteps, toJson } from '../../src/cli/build/report.ts';
-import { findDecisiveCard, getEvidence } from '../../src/grader/programs/evidenceCards.ts';
-import { getLevelScenario, type ProgramRun, runProgram } from '../../src/grader/programs/levels.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
-import { Director, type Scene } from '../../src/worlds/replicated-queue/teaching/program/server/director.ts';
-import { findCauseHint } from '../../src/worlds/shared/programs/causeHint.ts';
-import { edit } from '../../src/worlds/shared/programs/edits.ts';
-import type { Level } from '../../src/worlds/shared/programs/program.ts';
+import { addRun, createGrade } from '#cli/build/grade.ts';
+import type { ProgramFile } from '#cli/build/language.ts';
+import { formatGrade, formatNextSteps, toJson } from '#cli/build/report.ts';
+import { findDecisiveCard, getEvidence } from '#runs/grader/programs/evidenceCards.ts';
+import { getLevelScenario, type ProgramRun, runProgram } from '#runs/grader/programs/levels.ts';
+import { findCauseHint } from '#worlds/common/programs/causeHint.ts';
+import { edit } from '#worlds/common/programs/edits.ts';
+import type { Level } from '#worlds/common/programs/program.ts';
+import { Director, type Scene } from '#worlds/raft/teaching/program/server/director.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import { compile } from './support.ts';
 
 /* Whether a failure or a warning names the real mistake and its line. The programs are model-written. */

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { startRun } from '../../src/analysis/run.ts';
-import { getProgramWorld, gradeLevel } from '../../src/grader/programs/levels.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
-import type { RaftView } from '../../src/worlds/replicated-queue/model/types.ts';
-import { getLogsProps, getTailEnd } from '../../src/worlds/replicated-queue/picture/logProps.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { getProgramWorld, gradeLevel } from '#runs/grader/programs/levels.ts';
+import type { RaftView } from '#worlds/raft/model/types.ts';
+import { getLogsProps, getTailEnd } from '#worlds/raft/picture/logProps.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import { compile } from './support.ts';
 
 test('the logs show the entry that a failure is about, even far from their end', async () => {

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { gradeLevel } from '../../src/grader/programs/levels.ts';
-import { programs } from '../../src/worlds/registry/programs.ts';
-import { repairBudget } from '../../src/worlds/replicated-queue/teaching/program/server/repairBudget.ts';
+import { gradeLevel } from '#runs/grader/programs/levels.ts';
+import { repairBudget } from '#worlds/raft/teaching/program/server/repairBudget.ts';
+import { programs } from '#worlds/registry/programs.ts';
 import { compile } from './support.ts';
 
 /* The long logs come in later seeds than `cases.slow.test.ts` gives to right programs. The cases are model-labelled. */

@@ -1,20 +1,20 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { recordRun } from '../../src/analysis/record.ts';
-import { getLevelScenario, getProgramWorld, runProgram } from '../../src/grader/programs/levels.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
-import type { RaftRun } from '../../src/worlds/replicated-queue/model/types.ts';
-import { Director, type Scene } from '../../src/worlds/replicated-queue/teaching/program/server/director.ts';
+import { recordRun } from '#runs/analysis/record.ts';
+import { getLevelScenario, getProgramWorld, runProgram } from '#runs/grader/programs/levels.ts';
+import { edit } from '#worlds/common/programs/edits.ts';
+import type { Level } from '#worlds/common/programs/program.ts';
+import type { RaftRun } from '#worlds/raft/model/types.ts';
+import { Director, type Scene } from '#worlds/raft/teaching/program/server/director.ts';
 import {
   type FewVotes,
   findTwoLeaders,
   findUnelectedLeader,
-} from '../../src/worlds/replicated-queue/teaching/program/server/findings/elections.ts';
-import { findStuckJob } from '../../src/worlds/replicated-queue/teaching/program/server/findings/jobs.ts';
-import { findLogViolation } from '../../src/worlds/replicated-queue/teaching/program/server/findings/logs.ts';
-import { type Call, getBody } from '../../src/worlds/replicated-queue/teaching/program/server/history.ts';
-import { edit } from '../../src/worlds/shared/programs/edits.ts';
-import type { Level } from '../../src/worlds/shared/programs/program.ts';
+} from '#worlds/raft/teaching/program/server/findings/elections.ts';
+import { findStuckJob } from '#worlds/raft/teaching/program/server/findings/jobs.ts';
+import { findLogViolation } from '#worlds/raft/teaching/program/server/findings/logs.ts';
+import { type Call, getBody } from '#worlds/raft/teaching/program/server/history.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import { compile } from './support.ts';
 
 /* Whether a failure shows the reply that misled a server. The programs are model-written. */

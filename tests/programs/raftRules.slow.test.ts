@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { addRun, createGrade, findNextRun, toWarnings } from '../../src/cli/build/grade.ts';
-import type { ProgramFile } from '../../src/cli/build/language.ts';
-import { formatGrade, toJson } from '../../src/cli/build/report.ts';
-import { getLevelScenario, gradeLevel, runProgram } from '../../src/grader/programs/levels.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
-import { edit } from '../../src/worlds/shared/programs/edits.ts';
+import { addRun, createGrade, findNextRun, toWarnings } from '#cli/build/grade.ts';
+import type { ProgramFile } from '#cli/build/language.ts';
+import { formatGrade, toJson } from '#cli/build/report.ts';
+import { getLevelScenario, gradeLevel, runProgram } from '#runs/grader/programs/levels.ts';
+import { edit } from '#worlds/common/programs/edits.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import { BUGS, UNUSUAL_STYLES } from './raftVariants.ts';
 import { compile, findFailure } from './support.ts';
 

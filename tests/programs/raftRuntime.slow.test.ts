@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { startRun } from '../../src/analysis/run.ts';
-import { createGrade, type Grade } from '../../src/cli/build/grade.ts';
-import { formatGrade } from '../../src/cli/build/report.ts';
-import { getNodeActions } from '../../src/features/stage/menu/nodeActions.ts';
-import { selectEvidence } from '../../src/grader/programs/evidence.ts';
-import { getLevelScenario, getProgramWorld, runProgram } from '../../src/grader/programs/levels.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { createProgramLinks } from '../../src/state/programLink.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
+import { createGrade, type Grade } from '#cli/build/grade.ts';
+import { formatGrade } from '#cli/build/report.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { getNodeActions } from '#page/features/stage/menu/nodeActions.ts';
+import { createProgramLinks } from '#page/state/programLink.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { selectEvidence } from '#runs/grader/programs/evidence.ts';
+import { getLevelScenario, getProgramWorld, runProgram } from '#runs/grader/programs/levels.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import { stages } from '../support/stages.ts';
 import { compile } from './support.ts';
 

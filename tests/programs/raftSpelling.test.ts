@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { spellRaftInCSharp } from '../../src/grader/programs/raftSpelling.ts';
+import { spellRaftInCSharp } from '#runs/grader/programs/raftSpelling.ts';
 
 test.each([
   { text: '`state.log.length - 1`', spelled: '`state.Log.Count - 1`' },

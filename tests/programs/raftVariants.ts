@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { edit } from '../../src/worlds/shared/programs/edits.ts';
+import { edit } from '#worlds/common/programs/edits.ts';
 
 /* Small changes to right programs. Each bug names the level that must notice it. */
 

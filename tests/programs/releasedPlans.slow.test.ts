@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { getLevelScenario, replayProgram, runProgram } from '../../src/grader/programs/levels.ts';
-import { readProgramLink } from '../../src/state/programLink.ts';
-import { parseRoute } from '../../src/state/route.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { readProgramLink } from '#page/state/programLink.ts';
+import { parseRoute } from '#page/state/route.ts';
+import { getLevelScenario, replayProgram, runProgram } from '#runs/grader/programs/levels.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import pins from '../released/raft-plans.json' with { type: 'json' };
 import { summarizeRun } from '../support/releasedPrograms.ts';
 import { compile } from './support.ts';

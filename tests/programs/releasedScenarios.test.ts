@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { getLevelScenario } from '../../src/grader/programs/levels.ts';
-import { programs } from '../../src/worlds/registry/programs.ts';
-import { listPlayableLevels } from '../../src/worlds/shared/programs/program.ts';
+import { getLevelScenario } from '#runs/grader/programs/levels.ts';
+import { listPlayableLevels } from '#worlds/common/programs/program.ts';
+import { programs } from '#worlds/registry/programs.ts';
 import pins from '../released/level-scenarios.json' with { type: 'json' };
 
 /* A link rebuilds its run from its level and seed. So a level may gain seeds, but a released one never changes. */

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { getLevelScenario, runProgram } from '../../src/grader/programs/levels.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
+import { getLevelScenario, runProgram } from '#runs/grader/programs/levels.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import pins from '../released/raft-scenes.json' with { type: 'json' };
 import { compile } from './support.ts';
 

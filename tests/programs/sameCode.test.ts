@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { withGuard } from '../../src/grader/programs/csharpGuard.ts';
-import { appendFile } from '../../src/grader/programs/listing.ts';
-import { isSameCode } from '../../src/grader/programs/sameCode.ts';
-import { programs } from '../../src/worlds/registry/programs.ts';
+import { withGuard } from '#runs/grader/programs/csharpGuard.ts';
+import { appendFile } from '#runs/grader/programs/listing.ts';
+import { isSameCode } from '#runs/grader/programs/sameCode.ts';
+import { programs } from '#worlds/registry/programs.ts';
 
 const HARMLESS_CHANGES: Record<string, (code: string) => string> = {
   'Windows line endings and a BOM': (code) => `\uFEFF${code.replaceAll('\n', '\r\n')}`,

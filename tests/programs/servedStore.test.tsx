@@ -1,9 +1,9 @@
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { watchFile } from '../../src/features/programs/buildClient.ts';
-import { programModules } from '../../src/features/programs/programModules.ts';
-import { listRuleWarnings } from '../../src/features/programs/programStore.ts';
-import { createServedStore } from '../../src/features/programs/servedStore.ts';
-import type { ServedFile } from '../../src/grader/programs/servedFile.ts';
+import { watchFile } from '#page/features/programs/buildClient.ts';
+import { programModules } from '#page/features/programs/programModules.ts';
+import { listRuleWarnings } from '#page/features/programs/programStore.ts';
+import { createServedStore } from '#page/features/programs/servedStore.ts';
+import type { ServedFile } from '#runs/grader/programs/servedFile.ts';
 
 const program = await programModules.get('worker')!.load();
 const FILE: ServedFile = {

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
-import { gradeLevel } from '../../src/grader/programs/levels.ts';
-import { compileProgram } from '../../src/grader/programs/runtime.ts';
-import { loadEngine } from '../../src/grader/sandbox/sandbox.ts';
-import type { Program } from '../../src/worlds/shared/programs/program.ts';
+import { gradeLevel } from '#runs/grader/programs/levels.ts';
+import { compileProgram } from '#runs/grader/programs/runtime.ts';
+import { loadEngine } from '#runs/grader/sandbox/sandbox.ts';
+import type { Program } from '#worlds/common/programs/program.ts';
 
 const engine = await loadEngine(readFileSync('node_modules/quickjs-wasi/quickjs.wasm'));
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { recordRun } from '../../src/analysis/record.ts';
-import type { FailureTexts } from '../../src/failures/failureTexts.ts';
-import { getLevelScenario, getProgramWorld, runProgram } from '../../src/grader/programs/levels.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
-import { failureTexts } from '../../src/worlds/work-queue/explanations/failures/texts/index.ts';
+import type { FailureTexts } from '#engine/failures/failureTexts.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { recordRun } from '#runs/analysis/record.ts';
+import { getLevelScenario, getProgramWorld, runProgram } from '#runs/grader/programs/levels.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
+import { failureTexts } from '#worlds/work-queue/explanations/failures/texts/index.ts';
 import { compile } from './support.ts';
 
 const program = findProgram('worker')!;

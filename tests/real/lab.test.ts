@@ -3,13 +3,13 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
-import { LAB_OUTPUT } from '../../src/app/pages/lab/labOutput.ts';
+import { LAB_OUTPUT } from '#page/app/pages/lab/labOutput.ts';
 import { allocatePorts, HOST } from './support/ports.ts';
 import { requireProgram } from './support/programs.ts';
 import { type Scope, withScope } from './support/scope.ts';
 import { waitFor } from './support/wait.ts';
 
-const SCRIPT = join(import.meta.dirname, '../../src/app/pages/lab/etcd-lab.sh');
+const SCRIPT = join(import.meta.dirname, '../../src/page/app/pages/lab/etcd-lab.sh');
 const PORT_COUNT = 6;
 
 beforeEach(() => {

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterAll, beforeAll, describe, expect, onTestFailed, onTestFinished, test } from 'vitest';
-import { getStackRecipe } from '../../src/recipes/index.ts';
+import { getStackRecipe } from '#engine/recipes/index.ts';
 import { expectDotnet } from '../dotnet/support.ts';
 import { Moto } from './sqs/moto.ts';
 import { requireProgram } from './support/programs.ts';

@@ -12,7 +12,7 @@ test('npm run live builds the page only if its sources or the last build have ch
     writeFileSync(join(project, path), text);
   };
   write('package.json', '{}');
-  write('src/app/main.tsx', 'one');
+  write('src/page/app/main.tsx', 'one');
   write('scripts/bundle.mjs', 'export const bundleAndRun = (_, { build }) => build();');
   write(
     'node_modules/vite/bin/vite.js',
@@ -31,7 +31,7 @@ test('npm run live builds the page only if its sources or the last build have ch
 
   expect(builds(), 'at the first start').toBe(true);
   expect(builds(), 'at a restart').toBe(false);
-  write('src/app/main.tsx', 'two');
+  write('src/page/app/main.tsx', 'two');
   expect(builds(), 'after a source has changed').toBe(true);
   rmSync(join(project, 'dist/index.html'));
   expect(builds(), 'after the page was deleted').toBe(true);

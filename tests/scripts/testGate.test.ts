@@ -20,8 +20,8 @@ test('includes every slow file that reads what a release has pinned', () => {
 });
 
 test.each([
-  { path: 'tests/state/releasedDrafts.slow.test.ts', isIncluded: true },
-  { path: 'tests/state/drafts.slow.test.ts', isIncluded: false },
+  { path: 'tests/page/state/releasedDrafts.slow.test.ts', isIncluded: true },
+  { path: 'tests/page/state/drafts.slow.test.ts', isIncluded: false },
   { path: 'tests/browser/journeys/searchHistory.test.ts', isIncluded: false },
 ])('a new file $path is included: $isIncluded', ({ path, isIncluded }) => {
   expect(isInGate(path)).toBe(isIncluded);

@@ -1,7 +1,7 @@
-import type { SessionState, TimelineMark } from '../../src/playback/types.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { isAnswerRevealed } from '../../src/state/runProgress.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { isAnswerRevealed } from '#page/state/runProgress.ts';
+import type { SessionState, TimelineMark } from '#runs/playback/types.ts';
 import type { CheckedRun, RunProbe } from './checkedRun.ts';
 
 /** How many times the run is sampled. */

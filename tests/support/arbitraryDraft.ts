@@ -1,9 +1,9 @@
 import fc from 'fast-check';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import type { Command, Json } from '../../src/simulation/kernel/types.ts';
-import { getCommands } from '../../src/simulation/scenarios/commands.ts';
-import { getDefaultParameters, getSliderMax } from '../../src/simulation/scenarios/parameters.ts';
-import type { ParameterDescription, World } from '../../src/simulation/scenarios/types.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Command, Json } from '#engine/simulation/kernel/types.ts';
+import { getCommands } from '#engine/simulation/scenarios/commands.ts';
+import { getDefaultParameters, getSliderMax } from '#engine/simulation/scenarios/parameters.ts';
+import type { ParameterDescription, World } from '#engine/simulation/scenarios/types.ts';
 import { arbitraryEntry, arbitraryValue } from './arbitraryScenario.ts';
 import { arbitraryPlan, type ScenarioDraft } from './generatedScenario.ts';
 

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
-import type { Json } from '../../src/simulation/kernel/types.ts';
-import { getCommands } from '../../src/simulation/scenarios/commands.ts';
-import { getSliderMax } from '../../src/simulation/scenarios/parameters.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import { getCommands } from '#engine/simulation/scenarios/commands.ts';
+import { getSliderMax } from '#engine/simulation/scenarios/parameters.ts';
 import type {
   FieldDescription,
   ParameterDescription,
   ProcessDescription,
   World,
-} from '../../src/simulation/scenarios/types.ts';
+} from '#engine/simulation/scenarios/types.ts';
 
 /** A scenario as read from a file, before validation. */
 export type ScenarioInput = { readonly [key: string]: Json };

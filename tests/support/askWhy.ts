@@ -1,7 +1,7 @@
-import { explain } from '../../src/analysis/explain.ts';
-import { formatAnswer, type WhySubject } from '../../src/narration/why.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { formatAnswer, type WhySubject } from '#engine/narration/why.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { explain } from '#runs/analysis/explain.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
 /** A world's default settings with changes and a script. */
 export function createScenario(

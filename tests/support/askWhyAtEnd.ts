@@ -1,7 +1,7 @@
-import { explain } from '../../src/analysis/explain.ts';
-import { formatAnswer, type WhySubject } from '../../src/narration/why.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
+import { formatAnswer, type WhySubject } from '#engine/narration/why.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import { explain } from '#runs/analysis/explain.ts';
 
 export type RunOptions = Pick<Scenario, 'untilMs' | 'parameters'> & Partial<Pick<Scenario, 'script'>>;
 

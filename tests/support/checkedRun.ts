@@ -4,13 +4,13 @@ import {
   msToMicros,
   type Simulation,
   type TraceEntry,
-} from '../../src/simulation/kernel/index.ts';
-import type { MetricValue } from '../../src/simulation/metrics/metric.ts';
-import { getSideScenario, SIDES } from '../../src/simulation/scenarios/compare.ts';
-import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
-import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
-import type { Expectation, Scenario } from '../../src/simulation/scenarios/types.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+} from '#engine/simulation/kernel/index.ts';
+import type { MetricValue } from '#engine/simulation/metrics/metric.ts';
+import { getSideScenario, SIDES } from '#engine/simulation/scenarios/compare.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import { toKernelScript } from '#engine/simulation/scenarios/scenario.ts';
+import type { Expectation, Scenario } from '#engine/simulation/scenarios/types.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 /** A test run of any scenario, with all checkers and metrics of its world. Times are in milliseconds. */
 export class CheckedRun {

@@ -2,10 +2,10 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
-import { createLocalWorker } from '../../src/analysis/localWorker.ts';
-import { main } from '../../src/cli/main.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { afterFailure } from '../../src/worlds/work-queue/teaching/exercises/afterFailure/index.ts';
+import { main } from '#cli/main.ts';
+import { createLocalWorker } from '#runs/analysis/localWorker.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { afterFailure } from '#worlds/work-queue/teaching/exercises/afterFailure/index.ts';
 
 /** A command's exit status, and the field paths of the JSON that it printed. */
 export type CommandOutcome = { readonly status: number; readonly names: readonly string[] };

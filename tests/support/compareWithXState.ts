@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { AnyMachineSnapshot, AnyStateMachine } from 'xstate';
-import type { Env, Process, StepResult } from '../../src/simulation/kernel/types.ts';
+import type { Env, Process, StepResult } from '#engine/simulation/kernel/types.ts';
 import { xstateProcess } from './xstateProcess.ts';
 
 /** The state of the process under test, and XState's snapshot after the same events. */

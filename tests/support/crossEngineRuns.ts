@@ -1,4 +1,4 @@
-import type { DurationDistribution, ProcessEvent } from '../../src/simulation/kernel/types.ts';
+import type { DurationDistribution, ProcessEvent } from '#engine/simulation/kernel/types.ts';
 import { createKernelHarness, stubProcess } from './kernelHarness.ts';
 
 const LATENCIES: readonly DurationDistribution[] = [

@@ -1,7 +1,7 @@
-import type { Json } from '../../src/simulation/kernel/types.ts';
-import type { ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
-import type { ClientsData, DispatcherData, WorkerData } from '../../src/worlds/distribution/model/protocol/index.ts';
-import { world as distribution } from '../../src/worlds/distribution/world.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import type { ClientsData, DispatcherData, WorkerData } from '#worlds/load-balancing/model/protocol/index.ts';
+import { world as distribution } from '#worlds/load-balancing/world.ts';
 import { WorldRun } from './worldRun.ts';
 
 /** A test run of the work distribution world. */

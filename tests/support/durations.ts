@@ -1,4 +1,4 @@
-import { parseDurationMs } from '../../src/format/parseDuration.ts';
+import { parseDurationMs } from '#common/format/parseDuration.ts';
 
 /** Matches a duration in a text, such as "146 ms", "4.84 s" or "9 min 42 s". It has no groups. */
 export const DURATION_PATTERN = String.raw`(?:\d+ (?:h|min) )*\d+(?:\.\d+)? (?:ms|s|min|h|days?)\b`;

@@ -1,5 +1,5 @@
-import type { Json } from '../../src/simulation/kernel/types.ts';
-import type { ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import { CheckedRun } from './checkedRun.ts';
 
 /** A test run of the leader election world, with parameter overrides and a script. */

@@ -1,7 +1,7 @@
-import { decideWith, gradeTestCase } from '../../src/grader/grade.ts';
-import { getGradingContext } from '../../src/grader/gradeVersion.ts';
-import type { Json } from '../../src/simulation/kernel/types.ts';
-import { exercises } from '../../src/worlds/registry/exercises.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import { decideWith, gradeTestCase } from '#runs/grader/grade.ts';
+import { getGradingContext } from '#runs/grader/gradeVersion.ts';
+import { exercises } from '#worlds/registry/exercises.ts';
 import { FieldCollector } from './runOutputFields.ts';
 
 /** The field paths of all questions that an exercise asks its solution. */

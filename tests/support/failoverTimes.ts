@@ -1,4 +1,4 @@
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { CheckedRun } from './checkedRun.ts';
 
 const CRASH_COUNT = 100;

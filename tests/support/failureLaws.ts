@@ -1,7 +1,7 @@
-import { type Diagnosis, formatDiagnosis } from '../../src/narration/fix.ts';
-import { plainText } from '../../src/narration/wording.ts';
-import type { ParameterDescription, Scenario } from '../../src/simulation/scenarios/types.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { type Diagnosis, formatDiagnosis } from '#engine/narration/fix.ts';
+import { plainText } from '#engine/narration/wording.ts';
+import type { ParameterDescription, Scenario } from '#engine/simulation/scenarios/types.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 /** Whether an operator chooses it. */
 export const isSetting = ({ role }: ParameterDescription): boolean => role === undefined || role === 'capacity';

@@ -5,18 +5,14 @@ import {
   type Process,
   type Simulation,
   type TraceEntry,
-} from '../../src/simulation/kernel/index.ts';
-import type { Command } from '../../src/simulation/kernel/types.ts';
-import { client } from '../../src/worlds/replicated-queue/model/protocol/client.machine.ts';
-import type { Client } from '../../src/worlds/replicated-queue/model/protocol/client.ts';
-import type { ClientReply, ClientRequest } from '../../src/worlds/replicated-queue/model/protocol/index.ts';
-import {
-  applyCommand,
-  NEW_STATE_MACHINE,
-  type StateMachine,
-} from '../../src/worlds/replicated-queue/model/protocol/stateMachine.ts';
-import { raftWorker } from '../../src/worlds/replicated-queue/model/protocol/worker.machine.ts';
-import type { RaftWorker } from '../../src/worlds/replicated-queue/model/protocol/worker.ts';
+} from '#engine/simulation/kernel/index.ts';
+import type { Command } from '#engine/simulation/kernel/types.ts';
+import { client } from '#worlds/raft/model/protocol/client.machine.ts';
+import type { Client } from '#worlds/raft/model/protocol/client.ts';
+import type { ClientReply, ClientRequest } from '#worlds/raft/model/protocol/index.ts';
+import { applyCommand, NEW_STATE_MACHINE, type StateMachine } from '#worlds/raft/model/protocol/stateMachine.ts';
+import { raftWorker } from '#worlds/raft/model/protocol/worker.machine.ts';
+import type { RaftWorker } from '#worlds/raft/model/protocol/worker.ts';
 
 /*
  * A stub cluster for testing clients, without Raft. The test scripts each server's responses, and all servers share one

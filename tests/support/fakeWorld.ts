@@ -1,8 +1,8 @@
-import type { Checker } from '../../src/simulation/invariants/checker.ts';
-import type { Json, Process, ProcessEvent, StepResult } from '../../src/simulation/kernel/types.ts';
-import type { Metric } from '../../src/simulation/metrics/metric.ts';
-import { makeCatalogue } from '../../src/simulation/scenarios/catalogue.ts';
-import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
+import type { Checker } from '#engine/simulation/invariants/checker.ts';
+import type { Json, Process, ProcessEvent, StepResult } from '#engine/simulation/kernel/types.ts';
+import type { Metric } from '#engine/simulation/metrics/metric.ts';
+import { makeCatalogue } from '#engine/simulation/scenarios/catalogue.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
 
 /*
  * A minimal runnable world: bells ring periodically and notify a tower, which counts the rings. A bell may crack at

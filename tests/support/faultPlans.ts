@@ -1,4 +1,4 @@
-import type { FaultPlan } from '../../src/worlds/shared/programs/faultPlan.ts';
+import type { FaultPlan } from '#worlds/common/programs/faultPlan.ts';
 
 /** A valid plan for Raft. Another `waitMs` makes it another test. */
 export const createPlan = (waitMs = 500): FaultPlan => ({

@@ -1,7 +1,7 @@
-import { findFixes } from '../../src/analysis/fixes/findFixes.ts';
-import { summarizeRun } from '../../src/analysis/fixes/summary.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { findFixes } from '#runs/analysis/fixes/findFixes.ts';
+import { summarizeRun } from '#runs/analysis/fixes/summary.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 /** The complete reports of fixes for a few failing presets, as JSON by preset id. */
 export function computeFixReports(): { [preset: string]: string } {

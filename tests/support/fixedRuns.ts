@@ -1,9 +1,9 @@
-import { createSimulation } from '../../src/simulation/kernel/simulation.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import type { KernelWorld, Parameters, ScriptEntry } from '../../src/simulation/kernel/types.ts';
-import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { createSimulation } from '#engine/simulation/kernel/simulation.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { KernelWorld, Parameters, ScriptEntry } from '#engine/simulation/kernel/types.ts';
+import { toKernelScript } from '#engine/simulation/scenarios/scenario.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { GOSSIP_PARAMETERS, gossipWorld } from './gossip.ts';
 
 /** Only the first 20 simulated seconds of each preset run: long enough for everything in it to start. */

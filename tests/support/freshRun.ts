@@ -1,10 +1,10 @@
-import { startRun } from '../../src/analysis/run.ts';
-import { playbackFolds } from '../../src/playback/folds.ts';
-import type { RunView } from '../../src/playback/history.ts';
-import { createSimulation, type Simulation } from '../../src/simulation/kernel/simulation.ts';
-import type { Fold, Micros, TraceEntry } from '../../src/simulation/kernel/types.ts';
-import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
-import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
+import { createSimulation, type Simulation } from '#engine/simulation/kernel/simulation.ts';
+import type { Fold, Micros, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { toKernelScript } from '#engine/simulation/scenarios/scenario.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { playbackFolds } from '#runs/playback/folds.ts';
+import type { RunView } from '#runs/playback/history.ts';
 
 export function allFolds(world: World): readonly Fold[] {
   return [...world.checkers, ...world.metrics, ...playbackFolds] as readonly Fold[];

@@ -1,5 +1,5 @@
-import { createAddress } from '../../src/simulation/kernel/addresses.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type {
   Address,
   DurationDistribution,
@@ -11,7 +11,7 @@ import type {
   ProcessEvent,
   StepResult,
   WorldView,
-} from '../../src/simulation/kernel/types.ts';
+} from '#engine/simulation/kernel/types.ts';
 
 /**
  * A small world for property tests that uses every kernel feature: nodes spread rumours at random, do work, write to

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import type { Command } from '../../src/simulation/kernel/types.ts';
+import type { Command } from '#engine/simulation/kernel/types.ts';
 import { arbitraryPlan, type GeneratedScenario, playLive, type ScenarioDraft } from './generatedScenario.ts';
 import { GOSSIP_PARAMETERS, gossipWorld } from './gossip.ts';
 

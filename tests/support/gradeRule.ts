@@ -1,7 +1,7 @@
-import { gradeTestCase } from '../../src/grader/grade.ts';
-import { getGradingContext } from '../../src/grader/gradeVersion.ts';
-import type { Json } from '../../src/simulation/kernel/types.ts';
-import type { Exercise } from '../../src/worlds/shared/exercises/exercise.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import { gradeTestCase } from '#runs/grader/grade.ts';
+import { getGradingContext } from '#runs/grader/gradeVersion.ts';
+import type { Exercise } from '#worlds/common/exercises/exercise.ts';
 
 /** The first explanation of each check that a rule fails, by the check's id. */
 export function getFailures<Question>(exercise: Exercise, rule: (question: Question) => Json): Record<string, string> {

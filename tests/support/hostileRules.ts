@@ -1,7 +1,7 @@
-import type { RuleCodeError } from '../../src/grader/ruleCodeError.ts';
-import { compileRule, type Engine } from '../../src/grader/sandbox/sandbox.ts';
-import type { Json } from '../../src/simulation/kernel/types.ts';
-import { afterFailure } from '../../src/worlds/work-queue/teaching/exercises/afterFailure/index.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import type { RuleCodeError } from '#runs/grader/ruleCodeError.ts';
+import { compileRule, type Engine } from '#runs/grader/sandbox/sandbox.ts';
+import { afterFailure } from '#worlds/work-queue/teaching/exercises/afterFailure/index.ts';
 
 /**
  * Hostile rule bodies, each with its expected outcome: a decision, or part of the error message. None may reach the

@@ -1,6 +1,6 @@
 import type { Locator, Page } from 'playwright';
 import { expect } from 'vitest';
-import type { WorkKind } from '../../src/utils/pendingWork.ts';
+import type { WorkKind } from '#common/utils/pendingWork.ts';
 
 /** Runs in the page. One piece of work often starts the next when React renders, so this watches for two paints. */
 async function findPendingWork(ignored: readonly string[]): Promise<string[]> {

@@ -1,6 +1,6 @@
-import { compareAddresses } from '../../src/simulation/kernel/addresses.ts';
-import { createSimulation, type Simulation, type SimulationSnapshot } from '../../src/simulation/kernel/simulation.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
+import { compareAddresses } from '#engine/simulation/kernel/addresses.ts';
+import { createSimulation, type Simulation, type SimulationSnapshot } from '#engine/simulation/kernel/simulation.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type {
   Address,
   Command,
@@ -21,7 +21,7 @@ import type {
   ScriptEntry,
   StepResult,
   TraceEntry,
-} from '../../src/simulation/kernel/types.ts';
+} from '#engine/simulation/kernel/types.ts';
 
 /** The events that a stub process has received, and the time of each on its own clock. */
 export type StubProcessState = { readonly received: readonly string[]; readonly localTimesMs: readonly number[] };

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import type { Simulation, SimulationSnapshot } from '../../src/simulation/kernel/simulation.ts';
-import type { Address, Fold, Micros, TraceEntry, WorldView } from '../../src/simulation/kernel/types.ts';
+import type { Simulation, SimulationSnapshot } from '#engine/simulation/kernel/simulation.ts';
+import type { Address, Fold, Micros, TraceEntry, WorldView } from '#engine/simulation/kernel/types.ts';
 import { type GeneratedScenario, runGenerated, startGenerated } from './generatedScenario.ts';
 
 /**

@@ -1,7 +1,7 @@
-import { type RunOptions, startRun } from '../../src/analysis/run.ts';
-import type { Simulation } from '../../src/simulation/kernel/simulation.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import type { Simulation } from '#engine/simulation/kernel/simulation.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { type RunOptions, startRun } from '#runs/analysis/run.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 // Checkers and metrics only observe a run, and take about a third of its time. These runs omit what a test doesn't read.
 

@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
-import { type Box, contains, overlap } from '../../src/scene/parts/box.ts';
-import { estimateTextWidth } from '../../src/scene/parts/text.ts';
-import { drawResult, type ResultDrawing } from '../../src/scene/result/drawResult.ts';
-import type { Mark } from '../../src/scene/scene.ts';
+import { type Box, contains, overlap } from '#engine/scene/parts/box.ts';
+import { estimateTextWidth } from '#engine/scene/parts/text.ts';
+import { drawResult, type ResultDrawing } from '#engine/scene/result/drawResult.ts';
+import type { Mark } from '#engine/scene/scene.ts';
 import type { Still } from './stills.ts';
 
 const PHONE = { size: { width: 366, height: 280 }, minFontPx: 12 };

@@ -1,7 +1,7 @@
-import { createSession, type Session, type SessionOptions } from '../../src/playback/session.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { createSession, type Session, type SessionOptions } from '#runs/playback/session.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 export const getPreset = (id: string | undefined) => catalogue.presets.find(({ preset }) => preset === id);
 

@@ -4,7 +4,7 @@ import { request, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createLiveServer, type LiveServerOptions } from '../../src/cli/live/server.ts';
+import { createLiveServer, type LiveServerOptions } from '#cli/live/server.ts';
 
 export const SECRET = 'the-secret-of-the-trainer';
 export const PARTICIPANT_KEY = 'the-key-of-some-phone';

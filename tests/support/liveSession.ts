@@ -1,9 +1,9 @@
 import type { Server } from 'node:http';
 import type { BrowserContextOptions, Page } from 'playwright';
 import { expect, inject } from 'vitest';
+import { deriveNotesKey } from '#cli/live/guards.ts';
+import type { LiveServerOptions } from '#cli/live/server.ts';
 import { INSECURE_HOST } from '../../scripts/browser.mjs';
-import { deriveNotesKey } from '../../src/cli/live/guards.ts';
-import type { LiveServerOptions } from '../../src/cli/live/server.ts';
 import { type FaultyProxy, type ProxyFaults, startFaultyProxy } from './faultyProxy.ts';
 import { waitForIdle } from './idle.ts';
 import { closeDevices, LAPTOP, newDevice, PHONE, test } from './journey.ts';

@@ -1,16 +1,16 @@
 import { expect } from 'vitest';
-import { runScenario, startRun } from '../../src/analysis/run.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import { runScenario, startRun } from '#runs/analysis/run.ts';
 import {
   createScenarioFromLog,
   type ImportedLog,
   inferSettings,
   type LogScenarioOptions,
   type QueueLog,
-} from '../../src/log-parser/index.ts';
-import { microsToMs } from '../../src/simulation/kernel/time.ts';
-import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+} from '#tools/log-parser/index.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 type Attempt = { job: number; worker: string; startMs: number; endMs: number | undefined; isDone: boolean };
 

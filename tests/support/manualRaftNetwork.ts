@@ -1,5 +1,5 @@
-import type { Address } from '../../src/simulation/kernel/types.ts';
-import type { RaftMessage, RaftMessageOf } from '../../src/worlds/replicated-queue/model/protocol/index.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import type { RaftMessage, RaftMessageOf } from '#worlds/raft/model/protocol/index.ts';
 import { MANUAL_ELECTIONS, type RaftServer, type RaftServerOptions, raftServer } from './raftServer.ts';
 
 /*

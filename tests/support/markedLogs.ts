@@ -1,6 +1,6 @@
-import { at, START_MS, toJsonLines } from '../log-parser/parsedLog.ts';
-import { COLLECTORS } from '../log-parser/writers/collectors.ts';
-import { WRITERS } from '../log-parser/writers/index.ts';
+import { at, START_MS, toJsonLines } from '../tools/log-parser/parsedLog.ts';
+import { COLLECTORS } from '../tools/log-parser/writers/collectors.ts';
+import { WRITERS } from '../tools/log-parser/writers/index.ts';
 
 /* Logs in every format, with a marker in each field. An id that must be hexadecimal has the second kind of marker. */
 

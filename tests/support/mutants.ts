@@ -1,6 +1,6 @@
 import { type ESTree, parseSync, transformWithOxc, Visitor } from 'vite';
-import type { Json } from '../../src/simulation/kernel/types.ts';
-import type { Exercise } from '../../src/worlds/shared/exercises/exercise.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import type { Exercise } from '#worlds/common/exercises/exercise.ts';
 import { compileToFunction } from './exercises.ts';
 import { getFailures } from './gradeRule.ts';
 

@@ -1,7 +1,7 @@
-import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
-import { readLink } from '../../src/simulation/scenarios/link.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
 /**
  * The run of a link such as `naive&do=crash:worker-1@500`. Of a comparison, it is the first side. Unlike in a real link,

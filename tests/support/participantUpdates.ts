@@ -1,9 +1,5 @@
-import {
-  type ParticipantUpdate,
-  parseParticipantUpdate,
-  type SubmissionChange,
-} from '../../src/live-protocol/messages.ts';
-import { applyChange, EMPTY_SUBMISSION } from '../../src/live-protocol/submissions.ts';
+import { type ParticipantUpdate, parseParticipantUpdate, type SubmissionChange } from '#runs/live-protocol/messages.ts';
+import { applyChange, EMPTY_SUBMISSION } from '#runs/live-protocol/submissions.ts';
 
 /** What a phone sends if this is its only change. */
 export const toUpdate = (change: SubmissionChange = {}): ParticipantUpdate => ({

@@ -1,6 +1,6 @@
-import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 /** A work queue with 5 s of grace, in which one of two workers is busy with a job of 20 s. */
 export function createStopScenario(script: Scenario['script'], parameters: Scenario['parameters'] = {}): Scenario {

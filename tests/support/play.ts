@@ -1,9 +1,9 @@
-import { runScenario } from '../../src/analysis/run.ts';
-import type { Parameters, TraceEntry } from '../../src/simulation/kernel/types.ts';
-import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
-import type { ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import type { Parameters, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { loadCase } from './fixes.ts';
 
 function create(world: string, parameters: Parameters, untilMs: number, script: readonly ScenarioEntry[]) {

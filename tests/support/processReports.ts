@@ -1,11 +1,11 @@
-import { type RunOptions, startRun } from '../../src/analysis/run.ts';
-import { type ProcessReport, readProcess } from '../../src/playback/processReport.ts';
-import type { Address } from '../../src/simulation/kernel/types.ts';
-import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
-import { withTerms } from '../../src/simulation/scenarios/worldTerms.ts';
-import { cardLoaders } from '../../src/worlds/registry/cards.ts';
-import type { WorldId } from '../../src/worlds/registry/ids.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import { withTerms } from '#engine/simulation/scenarios/worldTerms.ts';
+import { type RunOptions, startRun } from '#runs/analysis/run.ts';
+import { type ProcessReport, readProcess } from '#runs/playback/processReport.ts';
+import { cardLoaders } from '#worlds/registry/cards.ts';
+import type { WorldId } from '#worlds/registry/ids.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 /** Starts a run whose processes' cards can be read at any moment. */
 export async function startWithReports(

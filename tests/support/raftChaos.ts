@@ -1,10 +1,10 @@
-import { startRun } from '../../src/analysis/run.ts';
-import { msToMicros } from '../../src/simulation/kernel/index.ts';
-import { draw } from '../../src/simulation/kernel/random.ts';
-import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { chaosRaft } from '../../src/worlds/replicated-queue/library/chaosRaft.ts';
-import { world as replicatedQueue } from '../../src/worlds/replicated-queue/world.ts';
+import { msToMicros } from '#engine/simulation/kernel/index.ts';
+import { draw } from '#engine/simulation/kernel/random.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { chaosRaft } from '#worlds/raft/library/chaosRaft.ts';
+import { world as replicatedQueue } from '#worlds/raft/world.ts';
 
 export type RaftChaosOptions = {
   /** Overrides for the parameters of the preset `chaos-raft`. */

@@ -1,12 +1,9 @@
-import type { ProcessView, TraceEntry } from '../../src/simulation/kernel/types.ts';
-import { checkRaftEvent } from '../../src/worlds/replicated-queue/model/invariants/checkRaftEvent.ts';
-import { clusterCheckers } from '../../src/worlds/replicated-queue/model/invariants/cluster.ts';
-import {
-  EMPTY_RAFT_HISTORY,
-  type RaftInvariantHistory,
-} from '../../src/worlds/replicated-queue/model/invariants/history.ts';
-import type { RaftDisk, RaftMessage, Server } from '../../src/worlds/replicated-queue/model/protocol/index.ts';
-import type { RaftProcess, RaftTraceEntry, RaftView } from '../../src/worlds/replicated-queue/model/types.ts';
+import type { ProcessView, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { checkRaftEvent } from '#worlds/raft/model/invariants/checkRaftEvent.ts';
+import { clusterCheckers } from '#worlds/raft/model/invariants/cluster.ts';
+import { EMPTY_RAFT_HISTORY, type RaftInvariantHistory } from '#worlds/raft/model/invariants/history.ts';
+import type { RaftDisk, RaftMessage, Server } from '#worlds/raft/model/protocol/index.ts';
+import type { RaftProcess, RaftTraceEntry, RaftView } from '#worlds/raft/model/types.ts';
 import { raftServer } from './raftServer.ts';
 
 /*

@@ -1,11 +1,11 @@
-import type { Verdict } from '../../src/simulation/invariants/checker.ts';
-import { createSimulation, msToMicros, type Simulation, type TraceEntry } from '../../src/simulation/kernel/index.ts';
-import type { Command, Json } from '../../src/simulation/kernel/types.ts';
-import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
-import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
-import type { Scenario, ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
-import type { RaftMessage, Server } from '../../src/worlds/replicated-queue/model/protocol/index.ts';
-import { world as replicatedQueue } from '../../src/worlds/replicated-queue/world.ts';
+import type { Verdict } from '#engine/simulation/invariants/checker.ts';
+import { createSimulation, msToMicros, type Simulation, type TraceEntry } from '#engine/simulation/kernel/index.ts';
+import type { Command, Json } from '#engine/simulation/kernel/types.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import { toKernelScript } from '#engine/simulation/scenarios/scenario.ts';
+import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import type { RaftMessage, Server } from '#worlds/raft/model/protocol/index.ts';
+import { world as replicatedQueue } from '#worlds/raft/world.ts';
 import { formatLogTerms } from './raftServer.ts';
 
 export type RaftClusterOptions = {

@@ -1,6 +1,6 @@
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import type { Address, Effect, Env, Fact, ProcessEvent } from '../../src/simulation/kernel/types.ts';
-import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address, Effect, Env, Fact, ProcessEvent } from '#engine/simulation/kernel/types.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
 import {
   append,
   type Configuration,
@@ -14,8 +14,8 @@ import {
   type RaftMessageOf,
   type Server,
   server as serverProcess,
-} from '../../src/worlds/replicated-queue/model/protocol/index.ts';
-import { world as replicatedQueue } from '../../src/worlds/replicated-queue/world.ts';
+} from '#worlds/raft/model/protocol/index.ts';
+import { world as replicatedQueue } from '#worlds/raft/world.ts';
 
 type ServerOutcome = ReturnType<typeof serverProcess.boot>;
 

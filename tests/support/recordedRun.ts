@@ -1,6 +1,6 @@
-import { type QueueLog, readLog } from '../../src/log-parser/index.ts';
-import { microsToMs } from '../../src/simulation/kernel/time.ts';
-import { world } from '../../src/worlds/work-queue/world.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import { type QueueLog, readLog } from '#tools/log-parser/index.ts';
+import { world } from '#worlds/work-queue/world.ts';
 import { WorldRun } from './worldRun.ts';
 
 /** Runs the work queue, writes its job events as a CSV log, and parses that log. */

@@ -1,22 +1,22 @@
 import { readFileSync } from 'node:fs';
 import { waitFor } from '@testing-library/react';
 import { expect, onTestFinished, vi } from 'vitest';
-import { listElections, readElection } from '../../src/features/cards/election/readElection.ts';
-import { createBrowserStore } from '../../src/features/programs/browserStore.ts';
-import { programModules } from '../../src/features/programs/programModules.ts';
-import { loadWorldCards } from '../../src/features/session/cards/worldCards.ts';
-import { findStepInView } from '../../src/features/session/steps/stepActions.ts';
-import { findMessage } from '../../src/playback/messageHistory.ts';
-import type { Session } from '../../src/playback/session.ts';
-import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
-import type { CardSubject } from '../../src/simulation/scenarios/cardSubject.ts';
-import { getLoadedWorld } from '../../src/state/catalogues.ts';
-import { readProgramLink } from '../../src/state/programLink.ts';
-import { parseRoute } from '../../src/state/route.ts';
-import { closeWhy, discardCard, useSidePanel } from '../../src/state/sidePanel/sidePanel.ts';
-import { findNearestEntry } from '../../src/worlds/replicated-queue/picture/entryFate.ts';
-import { getRaftView } from '../../src/worlds/replicated-queue/picture/raftView.ts';
-import { finishSeek, open } from '../features/player/player.tsx';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { CardSubject } from '#engine/simulation/scenarios/cardSubject.ts';
+import { listElections, readElection } from '#page/features/cards/election/readElection.ts';
+import { createBrowserStore } from '#page/features/programs/browserStore.ts';
+import { programModules } from '#page/features/programs/programModules.ts';
+import { loadWorldCards } from '#page/features/session/cards/worldCards.ts';
+import { findStepInView } from '#page/features/session/steps/stepActions.ts';
+import { getLoadedWorld } from '#page/state/catalogues.ts';
+import { readProgramLink } from '#page/state/programLink.ts';
+import { parseRoute } from '#page/state/route.ts';
+import { closeWhy, discardCard, useSidePanel } from '#page/state/sidePanel/sidePanel.ts';
+import { findMessage } from '#runs/playback/messageHistory.ts';
+import type { Session } from '#runs/playback/session.ts';
+import { findNearestEntry } from '#worlds/raft/picture/entryFate.ts';
+import { getRaftView } from '#worlds/raft/picture/raftView.ts';
+import { finishSeek, open } from '../page/features/player/player.tsx';
 
 async function openProgramLink(id: string, query: URLSearchParams): Promise<void> {
   vi.stubGlobal('fetch', async () => new Response(readFileSync('node_modules/quickjs-wasi/quickjs.wasm')));

@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
+import type { ProgramOutput } from '#engine/simulation/programs/protocol.ts';
+import { getLevelScenario, type ProgramRun, runProgram } from '#runs/grader/programs/levels.ts';
+import type { OpenHost } from '#runs/grader/programs/runtime.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import { listDistinctCases } from '../../scripts/pins/snapshots.ts';
 import { readPins } from '../../scripts/pins/store.ts';
-import { getLevelScenario, type ProgramRun, runProgram } from '../../src/grader/programs/levels.ts';
-import type { OpenHost } from '../../src/grader/programs/runtime.ts';
-import type { ProgramOutput } from '../../src/simulation/programs/protocol.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
 import { listFields } from './jsonFields.ts';
 
 export type ReleasedProgram = {

@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
-import { createLocalWorker } from '../../src/analysis/localWorker.ts';
-import { main } from '../../src/cli/main.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { main } from '#cli/main.ts';
+import { createLocalWorker } from '#runs/analysis/localWorker.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 /** Runs the CLI in-process, and returns its exit status and output. */
 export async function runCli(args: readonly string[], stdin = '') {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { runInNewContext } from 'node:vm';
-import { loadEngine, VM_OPTIONS } from '../../src/grader/sandbox/sandbox.ts';
+import { loadEngine, VM_OPTIONS } from '#runs/grader/sandbox/sandbox.ts';
 
 /* Runs a script that fills the array `out`, including its promise jobs, and returns that array as text. */
 

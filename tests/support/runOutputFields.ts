@@ -1,12 +1,12 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { startRun } from '../../src/analysis/run.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
-import type { RunResult } from '../../src/simulation/scenarios/runResult.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { RunResult } from '#engine/simulation/scenarios/runResult.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { runCli } from './runCli.ts';
 
 /** Paths of JSON fields, such as `data.holding.itemId`, grouped by where they occur: `result`, `process worker`, `trace timerFired`. */

@@ -1,9 +1,9 @@
-import { narrate } from '../../src/analysis/narrate.ts';
-import { runScenario } from '../../src/analysis/run.ts';
-import type { Narration, NarrationOptions } from '../../src/narration/types.ts';
-import type { RunResult } from '../../src/simulation/scenarios/runResult.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import type { Narration, NarrationOptions } from '#engine/narration/types.ts';
+import type { RunResult } from '#engine/simulation/scenarios/runResult.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { narrate } from '#runs/analysis/narrate.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 // The test files of a worker share this module, so a scenario that several of them read runs once.
 // A test of determinism must make its own runs.

@@ -1,5 +1,5 @@
-import { programs } from '../../src/worlds/registry/programs.ts';
-import { workshops } from '../curriculum/support/workshops.ts';
+import { programs } from '#worlds/registry/programs.ts';
+import { workshops } from '../engine/curriculum/support/workshops.ts';
 
 /** The steps that introduce a starter, with their programs and levels. */
 export const starterSteps = workshops.flatMap(({ lesson, steps }) =>

@@ -1,11 +1,11 @@
 import type { AnyStateMachine } from 'xstate';
-import { startRun } from '../../src/analysis/run.ts';
-import { TransitionLog, TransitionRecorder } from '../../src/features/views/States/transitionLog.ts';
-import { parseAddress } from '../../src/simulation/kernel/addresses.ts';
-import type { Parameters } from '../../src/simulation/kernel/types.ts';
-import { getMachineProcess, type MachineProcess } from '../../src/simulation/machines/machineProcess.ts';
-import { createStatechart } from '../../src/simulation/machines/statechart.ts';
-import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
+import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import { getMachineProcess, type MachineProcess } from '#engine/simulation/machines/machineProcess.ts';
+import { createStatechart } from '#engine/simulation/machines/statechart.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import { TransitionLog, TransitionRecorder } from '#page/features/views/States/transitionLog.ts';
+import { startRun } from '#runs/analysis/run.ts';
 
 /** Runs a scenario, and returns for each kind of process the chart that the States view draws at its end. */
 export function recordCharts(scenario: Scenario, world: World) {

@@ -1,6 +1,6 @@
-import { setStoryWorkerFactory } from '../../src/features/session/analysis/useStory.ts';
-import { draftStory } from '../../src/stories/draftStory.ts';
-import type { Story } from '../../src/stories/story.ts';
+import { setStoryWorkerFactory } from '#page/features/session/analysis/useStory.ts';
+import { draftStory } from '#runs/stories/draftStory.ts';
+import type { Story } from '#runs/stories/story.ts';
 
 /** Drafts stories on the main thread. Like a Web Worker, it answers later, with a copy, and not after `stop`. */
 export function useInlineStoryWorker(): void {

@@ -1,13 +1,13 @@
-import type { KernelCommand } from '../../src/simulation/kernel/kernelCommand.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import type { CommandOf, EntryOf, WorldView } from '../../src/simulation/kernel/types.ts';
-import type { Params } from '../../src/worlds/streams/model/parameters.ts';
-import { getCommittedOffset } from '../../src/worlds/streams/model/protocol/coordinator.ts';
-import type { StreamsMessage } from '../../src/worlds/streams/model/protocol/messages.ts';
-import type { Partition } from '../../src/worlds/streams/model/protocol/records.ts';
-import { getGroup } from '../../src/worlds/streams/model/queries.ts';
-import type { Kind, Streams } from '../../src/worlds/streams/model/types.ts';
-import { world } from '../../src/worlds/streams/world.ts';
+import type { KernelCommand } from '#engine/simulation/kernel/kernelCommand.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { CommandOf, EntryOf, WorldView } from '#engine/simulation/kernel/types.ts';
+import type { Params } from '#worlds/streams/model/parameters.ts';
+import { getCommittedOffset } from '#worlds/streams/model/protocol/coordinator.ts';
+import type { StreamsMessage } from '#worlds/streams/model/protocol/messages.ts';
+import type { Partition } from '#worlds/streams/model/protocol/records.ts';
+import { getGroup } from '#worlds/streams/model/queries.ts';
+import type { Kind, Streams } from '#worlds/streams/model/types.ts';
+import { world } from '#worlds/streams/world.ts';
 import { WorldRun } from './worldRun.ts';
 
 export type StreamsCommand = CommandOf<Streams> | KernelCommand<Params, StreamsMessage['kind']>;

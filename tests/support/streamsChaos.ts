@@ -1,8 +1,8 @@
 import fc from 'fast-check';
-import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import type { Params } from '../../src/worlds/streams/model/parameters.ts';
-import { world } from '../../src/worlds/streams/world.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { Params } from '#worlds/streams/model/parameters.ts';
+import { world } from '#worlds/streams/world.ts';
 import { range } from './streams.ts';
 
 export const CHAOS_MS = 25_000;

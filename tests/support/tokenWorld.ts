@@ -1,6 +1,6 @@
-import type { Checker } from '../../src/simulation/invariants/checker.ts';
-import { type ChunkedVector, emptyVector } from '../../src/simulation/kernel/chunkedVector.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
+import type { Checker } from '#engine/simulation/invariants/checker.ts';
+import { type ChunkedVector, emptyVector } from '#engine/simulation/kernel/chunkedVector.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type {
   Effect,
   Env,
@@ -9,9 +9,9 @@ import type {
   ProcessEvent,
   StepResult,
   TraceEntry,
-} from '../../src/simulation/kernel/types.ts';
-import type { Metric } from '../../src/simulation/metrics/metric.ts';
-import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
+} from '#engine/simulation/kernel/types.ts';
+import type { Metric } from '#engine/simulation/metrics/metric.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
 
 /*
  * A small world for playback tests, in which nodes pass tokens around. It has the features of the real worlds: timers

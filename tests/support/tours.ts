@@ -1,19 +1,19 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { createTourStore, getShownScreen } from '../../src/features/tour/tourStore.ts';
-import { buildScene, layoutScene } from '../../src/scene/buildScene.ts';
-import { findMentions } from '../../src/scene/mentions.ts';
-import { createSimulation } from '../../src/simulation/kernel/simulation.ts';
-import type { EntryKind, EntryOf, WorldTypes, WorldView } from '../../src/simulation/kernel/types.ts';
-import { withDisplayNames } from '../../src/simulation/scenarios/names.ts';
-import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
-import { getChoices, openBeat, type Path, replayChoices } from '../../src/tours/path.ts';
-import { getPicture } from '../../src/tours/picture.ts';
-import { type Choice, getFirstScreen, getNextScreen, isLastScreen, type Screen } from '../../src/tours/screen.ts';
-import { parseSentence } from '../../src/tours/sentence.ts';
-import type { Tour } from '../../src/tours/tour.ts';
-import { runTrial, showVerdict } from '../../src/tours/trial.ts';
-import { findLayoutProblems } from '../scene/layoutProblems.ts';
+import { buildScene, layoutScene } from '#engine/scene/buildScene.ts';
+import { findMentions } from '#engine/scene/mentions.ts';
+import { createSimulation } from '#engine/simulation/kernel/simulation.ts';
+import type { EntryKind, EntryOf, WorldTypes, WorldView } from '#engine/simulation/kernel/types.ts';
+import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import { toKernelScript } from '#engine/simulation/scenarios/scenario.ts';
+import { getChoices, openBeat, type Path, replayChoices } from '#engine/tours/path.ts';
+import { getPicture } from '#engine/tours/picture.ts';
+import { type Choice, getFirstScreen, getNextScreen, isLastScreen, type Screen } from '#engine/tours/screen.ts';
+import { parseSentence } from '#engine/tours/sentence.ts';
+import type { Tour } from '#engine/tours/tour.ts';
+import { runTrial, showVerdict } from '#engine/tours/trial.ts';
+import { createTourStore, getShownScreen } from '#page/features/tour/tourStore.ts';
+import { findLayoutProblems } from '../engine/scene/layoutProblems.ts';
 
 const MAX_SCREENS = 40;
 /** The design says "about 800". */

@@ -1,6 +1,6 @@
-import type { Command, Fact, Message, Parameters } from '../../src/simulation/kernel/types.ts';
-import { typedMachine } from '../../src/simulation/machines/typedMachine.ts';
-import type { Action, Delay, Guard } from '../../src/simulation/machines/types.ts';
+import type { Command, Fact, Message, Parameters } from '#engine/simulation/kernel/types.ts';
+import { typedMachine } from '#engine/simulation/machines/typedMachine.ts';
+import type { Action, Delay, Guard } from '#engine/simulation/machines/types.ts';
 
 const wrappers = typedMachine<{
   data: object;

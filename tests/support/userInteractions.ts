@@ -1,9 +1,9 @@
 import fc from 'fast-check';
-import { startRun } from '../../src/analysis/run.ts';
-import type { Command, Json, Micros, WorldView } from '../../src/simulation/kernel/types.ts';
-import { getSideScenario, mergeScripts } from '../../src/simulation/scenarios/compare.ts';
-import { getSliderMax } from '../../src/simulation/scenarios/parameters.ts';
-import type { ParameterDescription, Scenario, ScenarioEntry, World } from '../../src/simulation/scenarios/types.ts';
+import type { Command, Json, Micros, WorldView } from '#engine/simulation/kernel/types.ts';
+import { getSideScenario, mergeScripts } from '#engine/simulation/scenarios/compare.ts';
+import { getSliderMax } from '#engine/simulation/scenarios/parameters.ts';
+import type { ParameterDescription, Scenario, ScenarioEntry, World } from '#engine/simulation/scenarios/types.ts';
+import { startRun } from '#runs/analysis/run.ts';
 
 /**
  * A random user action. `at` is its time, as a fraction of the viewed part of the run. `pick` selects the target, and

@@ -1,4 +1,4 @@
-import type { Json, Parameters } from '../../src/simulation/kernel/types.ts';
+import type { Json, Parameters } from '#engine/simulation/kernel/types.ts';
 import { overloadVerifiers } from './whyOverload.ts';
 import {
   type AnswerContext,

@@ -1,10 +1,10 @@
-import type { Address, Message, Micros, TraceEntry } from '../../src/simulation/kernel/types.ts';
+import type { Address, Message, Micros, TraceEntry } from '#engine/simulation/kernel/types.ts';
 import type {
   ClientsData,
   DispatcherData,
   ResultsData,
   WorkerData,
-} from '../../src/worlds/distribution/model/protocol/index.ts';
+} from '#worlds/load-balancing/model/protocol/index.ts';
 import { faultVerifiers, hadSetting } from './whyFaults.ts';
 import { placement } from './whyInDistributionPlacement.ts';
 import { plannedStops } from './whyInDistributionStops.ts';

@@ -1,4 +1,4 @@
-import type { ResultsData, WorkerData } from '../../src/worlds/distribution/model/protocol/index.ts';
+import type { ResultsData, WorkerData } from '#worlds/load-balancing/model/protocol/index.ts';
 import { hadSetting } from './whyFaults.ts';
 import { findMatchingEntries, getProcessState, templateVerifier, type Vocabulary } from './whyParsing.ts';
 

@@ -1,5 +1,5 @@
-import type { Address, TraceEntry } from '../../src/simulation/kernel/types.ts';
-import type { DispatcherData, WorkerData } from '../../src/worlds/distribution/model/protocol/index.ts';
+import type { Address, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { DispatcherData, WorkerData } from '#worlds/load-balancing/model/protocol/index.ts';
 import { hadSetting } from './whyFaults.ts';
 import {
   type AnswerContext,

@@ -1,11 +1,6 @@
-import { parseDurationMs } from '../../src/format/parseDuration.ts';
-import type { Address } from '../../src/simulation/kernel/types.ts';
-import type {
-  Coordinator,
-  JobBoard,
-  LockService,
-  Storage,
-} from '../../src/worlds/leader-election/model/protocol/index.ts';
+import { parseDurationMs } from '#common/format/parseDuration.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import type { Coordinator, JobBoard, LockService, Storage } from '#worlds/leader-election/model/protocol/index.ts';
 import { faultVerifiers } from './whyFaults.ts';
 import { submissionVerifiers } from './whyInWorkQueue.ts';
 import { getParameterValues, lostContactVerifiers } from './whyLostContact.ts';

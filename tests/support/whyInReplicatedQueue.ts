@@ -1,5 +1,5 @@
-import type { Address, TraceEntry } from '../../src/simulation/kernel/types.ts';
-import type { Server } from '../../src/worlds/replicated-queue/model/protocol/index.ts';
+import type { Address, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { Server } from '#worlds/raft/model/protocol/index.ts';
 import { getParameterValues, lostContactVerifiers } from './whyLostContact.ts';
 import {
   type AnswerContext,

@@ -1,6 +1,6 @@
-import { getApp, getCommittedLikes, getDatabase, getQueue } from '../../src/worlds/shared-state/model/queries.ts';
-import { getRow } from '../../src/worlds/shared-state/model/sql/tables.ts';
-import type { Entry, Kind, View } from '../../src/worlds/shared-state/model/types.ts';
+import { getApp, getCommittedLikes, getDatabase, getQueue } from '#worlds/shared-state/model/queries.ts';
+import { getRow } from '#worlds/shared-state/model/sql/tables.ts';
+import type { Entry, Kind, View } from '#worlds/shared-state/model/types.ts';
 import { faultVerifiers, hadSetting } from './whyFaults.ts';
 import {
   type AnswerContext,

@@ -1,4 +1,4 @@
-import type { Address } from '../../src/simulation/kernel/types.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type {
   BrokerData,
   DeadLetterQueue,
@@ -6,7 +6,7 @@ import type {
   PhotoStoreData,
   ProducerData,
   QueueMessage,
-} from '../../src/worlds/work-queue/model/protocol/index.ts';
+} from '#worlds/work-queue/model/protocol/index.ts';
 import { faultVerifiers, getSettingsOverTime, hadSetting } from './whyFaults.ts';
 import {
   type AnswerContext,

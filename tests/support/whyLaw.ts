@@ -1,7 +1,7 @@
-import { explain } from '../../src/analysis/explain.ts';
-import { recordRunCached } from '../../src/analysis/recordRunCached.ts';
-import type { Answer, WhySubject } from '../../src/narration/why.ts';
-import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
+import type { Answer, WhySubject } from '#engine/narration/why.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import { explain } from '#runs/analysis/explain.ts';
+import { recordRunCached } from '#runs/analysis/recordRunCached.ts';
 import { findFalseAmounts } from './fixes.ts';
 import { playUserInteraction, type UserInteraction } from './userInteractions.ts';
 import { type RunSoFar, runUpTo } from './whyParsing.ts';

@@ -1,4 +1,4 @@
-import type { Json } from '../../src/simulation/kernel/types.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
 import {
   type AnswerContext,
   findMatchingEntries,

@@ -1,4 +1,4 @@
-import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
 import {
   type AnswerContext,
   findMatchingEntries,

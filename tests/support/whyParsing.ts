@@ -1,5 +1,4 @@
-import { startRun } from '../../src/analysis/run.ts';
-import type { Simulation } from '../../src/simulation/kernel/simulation.ts';
+import type { Simulation } from '#engine/simulation/kernel/simulation.ts';
 import type {
   Address,
   Json,
@@ -8,10 +7,11 @@ import type {
   Rule,
   TraceEntry,
   WorldView,
-} from '../../src/simulation/kernel/types.ts';
-import { withDisplayNames } from '../../src/simulation/scenarios/names.ts';
-import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
-import { formatReason } from '../../src/worlds/work-queue/model/protocol/formatReason.ts';
+} from '#engine/simulation/kernel/types.ts';
+import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { formatReason } from '#worlds/work-queue/model/protocol/formatReason.ts';
 import { DURATION_PATTERN, isRoundingOf } from './durations.ts';
 
 /* Helpers for parsing the text of a "Why?" answer and verifying it against the processes and the trace. */

@@ -1,5 +1,5 @@
-import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
-import type { ImageWorker } from '../../src/worlds/work-queue/model/protocol/index.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { ImageWorker } from '#worlds/work-queue/model/protocol/index.ts';
 import { hadSetting } from './whyFaults.ts';
 import {
   type AnswerContext,

@@ -1,6 +1,6 @@
-import type { Answer, WhySubject } from '../../src/narration/why.ts';
-import type { Address, TraceEntry } from '../../src/simulation/kernel/types.ts';
-import type { Server } from '../../src/worlds/replicated-queue/model/protocol/index.ts';
+import type { Answer, WhySubject } from '#engine/narration/why.ts';
+import type { Address, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { Server } from '#worlds/raft/model/protocol/index.ts';
 import { distribution } from './whyInDistribution.ts';
 import { leaderElection } from './whyInLeaderElection.ts';
 import { replicatedQueue } from './whyInReplicatedQueue.ts';

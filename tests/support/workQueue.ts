@@ -1,7 +1,7 @@
-import type { ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
-import type { ResultStoreData } from '../../src/worlds/shared/model/resultStore.ts';
-import type { BrokerData, DeadLetterQueue, ImageWorker } from '../../src/worlds/work-queue/model/protocol/index.ts';
-import { world as workQueue } from '../../src/worlds/work-queue/world.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import type { ResultStoreData } from '#worlds/common/model/resultStore.ts';
+import type { BrokerData, DeadLetterQueue, ImageWorker } from '#worlds/work-queue/model/protocol/index.ts';
+import { world as workQueue } from '#worlds/work-queue/world.ts';
 import { WorldRun } from './worldRun.ts';
 
 /** Zero network latency, so that durations reflect only the work. */

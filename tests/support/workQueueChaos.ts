@@ -1,5 +1,5 @@
-import { draw } from '../../src/simulation/kernel/random.ts';
-import type { ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
+import { draw } from '#engine/simulation/kernel/random.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 
 /** Random parameters and a script of random faults, derived from a seed. */
 export type ChaosScenario = {

@@ -4,9 +4,9 @@ import {
   type ProcessView,
   type Simulation,
   type TraceEntry,
-} from '../../src/simulation/kernel/index.ts';
-import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
-import type { ScenarioEntry, World } from '../../src/simulation/scenarios/types.ts';
+} from '#engine/simulation/kernel/index.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import type { ScenarioEntry, World } from '#engine/simulation/scenarios/types.ts';
 
 /** A test run of a world, with its checkers and metrics. Times are in simulated milliseconds. */
 export class WorldRun {

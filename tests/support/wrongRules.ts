@@ -1,12 +1,12 @@
-import type { Json } from '../../src/simulation/kernel/types.ts';
-import type { ChooseWorkerQuestion } from '../../src/worlds/distribution/model/protocol/rules.ts';
-import type { MayStillActQuestion } from '../../src/worlds/leader-election/model/protocol/rules.ts';
-import { exercises } from '../../src/worlds/registry/exercises.ts';
-import type { GrantVoteQuestion } from '../../src/worlds/replicated-queue/model/protocol/rules.ts';
-import { getRuleVersions } from '../../src/worlds/shared/exercises/exercise.ts';
-import type { Counter } from '../../src/worlds/shared-state/teaching/exercises/save/versions.ts';
-import type { OffsetToCommitQuestion } from '../../src/worlds/streams/model/protocol/rules.ts';
-import type { Failed } from '../../src/worlds/work-queue/model/protocol/rules.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import { getRuleVersions } from '#worlds/common/exercises/exercise.ts';
+import type { MayStillActQuestion } from '#worlds/leader-election/model/protocol/rules.ts';
+import type { ChooseWorkerQuestion } from '#worlds/load-balancing/model/protocol/rules.ts';
+import type { GrantVoteQuestion } from '#worlds/raft/model/protocol/rules.ts';
+import { exercises } from '#worlds/registry/exercises.ts';
+import type { Counter } from '#worlds/shared-state/teaching/exercises/save/versions.ts';
+import type { OffsetToCommitQuestion } from '#worlds/streams/model/protocol/rules.ts';
+import type { Failed } from '#worlds/work-queue/model/protocol/rules.ts';
 
 /** Without a `rule`, `name` is the id of one of the exercise's versions. */
 type WrongRule<Question> = readonly [name: string, check: string, says: RegExp, rule?: (question: Question) => Json];

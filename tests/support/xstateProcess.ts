@@ -1,8 +1,8 @@
 import { type AnyActorScope, type AnyMachineSnapshot, type AnyStateMachine, createActor } from 'xstate';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import type { Effect, Process, StepResult } from '../../src/simulation/kernel/types.ts';
-import { AFTER_PREFIX, toMachineEvent } from '../../src/simulation/machines/machineEvent.ts';
-import type { MachineContext, MachineEvent } from '../../src/simulation/machines/types.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Effect, Process, StepResult } from '#engine/simulation/kernel/types.ts';
+import { AFTER_PREFIX, toMachineEvent } from '#engine/simulation/machines/machineEvent.ts';
+import type { MachineContext, MachineEvent } from '#engine/simulation/machines/types.ts';
 
 /*
  * The reference implementation: runs a machine with XState itself. It is several times slower than the flat

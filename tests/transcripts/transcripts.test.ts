@@ -1,14 +1,14 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { narrate } from '../../src/analysis/narrate.ts';
-import { startRun } from '../../src/analysis/run.ts';
-import { msToMicros } from '../../src/simulation/kernel/index.ts';
-import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
-import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { WORLD_IDS } from '../../src/worlds/registry/ids.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { msToMicros } from '#engine/simulation/kernel/index.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { narrate } from '#runs/analysis/narrate.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { WORLD_IDS } from '#worlds/registry/ids.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 /** Scenarios whose whole transcript is in a text file beside this test. */
 const TOLD = [

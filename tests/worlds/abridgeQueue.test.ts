@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { createDeque } from '../../src/simulation/kernel/persistentDeque.ts';
-import { abridgeQueue, MAX_SHOWN_JOBS } from '../../src/worlds/shared/picture/sceneHelpers.ts';
+import { createDeque } from '#engine/simulation/kernel/persistentDeque.ts';
+import { abridgeQueue, MAX_SHOWN_JOBS } from '#worlds/common/picture/sceneHelpers.ts';
 
 const createJobs = (length: number) => Array.from({ length }, (_, id) => id);
 

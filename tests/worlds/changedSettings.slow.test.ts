@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { detect } from '../../src/analysis/fixes/matches.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { getHarmRules } from '../../src/worlds/registry/harms.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { detect } from '#runs/analysis/fixes/matches.ts';
+import { getHarmRules } from '#worlds/registry/harms.ts';
 import { loadCase, summarize } from '../support/fixes.ts';
 
 /* A cause describes the settings that did the work, which may not be those at the start. */

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { getExampleScenario } from '../../src/failures/exampleScenario.ts';
-import { getSideScenario, SIDES } from '../../src/simulation/scenarios/compare.ts';
-import { failureTextsByWorld } from '../../src/worlds/registry/failureTexts.ts';
-import { WORLD_IDS } from '../../src/worlds/registry/ids.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { getExampleScenario } from '#engine/failures/exampleScenario.ts';
+import { getSideScenario, SIDES } from '#engine/simulation/scenarios/compare.ts';
+import { failureTextsByWorld } from '#worlds/registry/failureTexts.ts';
+import { WORLD_IDS } from '#worlds/registry/ids.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { diagnose } from '../support/fixes.ts';
 
 // Each world's `failures.slow.test.ts` checks all of its failures.

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { estimateTextWidth } from '../../src/scene/parts/text.ts';
-import type { MetricValue } from '../../src/simulation/metrics/metric.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { estimateTextWidth } from '#engine/scene/parts/text.ts';
+import type { MetricValue } from '#engine/simulation/metrics/metric.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
 /** The width available for 16 px text on a 320 px phone. The text width estimate is about a seventh too high. */
 const ROOM_PX = 172 / 0.87;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { WorldRun } from '../support/worldRun.ts';
 
 const RESTART_MS = 4_100;

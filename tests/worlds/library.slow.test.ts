@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { library } from '../../src/worlds/registry/library.ts';
-import { library as workQueueLibrary } from '../../src/worlds/work-queue/library/index.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { library } from '#worlds/registry/library.ts';
+import { library as workQueueLibrary } from '#worlds/work-queue/library/index.ts';
 import { testLibrary } from '../support/testLibrary.ts';
 import { WorkQueueRun } from '../support/workQueue.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { getBands, startRun } from '../../src/analysis/run.ts';
-import { getOpeningMicros, readFigure, takeSample } from '../../src/playback/scoreboard.ts';
-import type { TraceEntry, WorldView } from '../../src/simulation/kernel/types.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import type { TraceEntry, WorldView } from '#engine/simulation/kernel/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { getBands, startRun } from '#runs/analysis/run.ts';
+import { getOpeningMicros, readFigure, takeSample } from '#runs/playback/scoreboard.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { getPlayground, getPlaygroundPreset, openPlayground, SETUP_IDS } from '../support/playground/driver.ts';
 import { countMeters, hasLeader } from '../support/playground/meterOracle.ts';
 import { actAtRandom, createRandom } from '../support/playground/randomAction.ts';

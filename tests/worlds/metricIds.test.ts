@@ -1,10 +1,10 @@
 import { expectTypeOf, test } from 'vitest';
-import type { runScenario } from '../../src/analysis/run.ts';
-import type { Frame } from '../../src/playback/types.ts';
-import type { MetricId } from '../../src/worlds/registry/metricIds.ts';
-import type { getRunMetric } from '../../src/worlds/registry/runMetric.ts';
-import type { harmRules } from '../../src/worlds/streams/explanations/harms.ts';
-import type { streamsScenario } from '../../src/worlds/streams/library/define.ts';
+import type { runScenario } from '#runs/analysis/run.ts';
+import type { Frame } from '#runs/playback/types.ts';
+import type { MetricId } from '#worlds/registry/metricIds.ts';
+import type { getRunMetric } from '#worlds/registry/runMetric.ts';
+import type { harmRules } from '#worlds/streams/explanations/harms.ts';
+import type { streamsScenario } from '#worlds/streams/library/define.ts';
 
 // `tsc` checks this file: it fails if a marked line compiles.
 

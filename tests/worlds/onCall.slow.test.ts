@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { findFixes } from '../../src/analysis/fixes/findFixes.ts';
-import { isCheat } from '../../src/analysis/fixes/trial.ts';
-import { runScenario, startRun } from '../../src/analysis/run.ts';
-import type { Command } from '../../src/simulation/kernel/types.ts';
-import { isOnCall, MAX_ON_CALL_ACTIONS } from '../../src/simulation/scenarios/onCall.ts';
-import { getStageActions } from '../../src/simulation/scenarios/stageActions.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { findOutage } from '../../src/worlds/registry/outages.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import type { Command } from '#engine/simulation/kernel/types.ts';
+import { isOnCall, MAX_ON_CALL_ACTIONS } from '#engine/simulation/scenarios/onCall.ts';
+import { getStageActions } from '#engine/simulation/scenarios/stageActions.ts';
+import { findFixes } from '#runs/analysis/fixes/findFixes.ts';
+import { isCheat } from '#runs/analysis/fixes/trial.ts';
+import { runScenario, startRun } from '#runs/analysis/run.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { findOutage } from '#worlds/registry/outages.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { summarize } from '../support/fixes.ts';
 
 /** What a player might choose for a setting that a round offers. */

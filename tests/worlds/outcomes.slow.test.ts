@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
-import type { ScenarioEntry, SideName } from '../../src/simulation/scenarios/types.ts';
-import { failoverRangesSeconds } from '../../src/worlds/leader-election/library/defaults.ts';
-import { library } from '../../src/worlds/registry/library.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import type { ScenarioEntry, SideName } from '#engine/simulation/scenarios/types.ts';
+import { failoverRangesSeconds } from '#worlds/leader-election/library/defaults.ts';
+import { library } from '#worlds/registry/library.ts';
 import { CheckedRun } from '../support/checkedRun.ts';
 import { DistributionRun, set } from '../support/distribution.ts';
 import { WorkQueueRun } from '../support/workQueue.ts';

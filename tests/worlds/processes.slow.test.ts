@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { startRun } from '../../src/analysis/run.ts';
-import { getMachineProcess } from '../../src/simulation/machines/machineProcess.ts';
-import { listStates } from '../../src/simulation/machines/statechart.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { getMachineProcess } from '#engine/simulation/machines/machineProcess.ts';
+import { listStates } from '#engine/simulation/machines/statechart.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
 it.each(catalogue.worlds.map((world) => [world.id, world] as const))(
   'a run has the process kinds that the world lists, each with a description: %s',

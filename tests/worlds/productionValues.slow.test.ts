@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { runScenario } from '../../src/analysis/run.ts';
-import { readLink } from '../../src/simulation/scenarios/link.ts';
-import { writeLink } from '../../src/simulation/scenarios/linkPacking.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { writeLink } from '#engine/simulation/scenarios/linkPacking.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
 function open(query: string): Scenario {
   const link = readLink(`#/play?${query}`, catalogue);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { catalogue, library } from '../../src/worlds/registry/library.ts';
+import { catalogue, library } from '#worlds/registry/library.ts';
 
 const labels = catalogue.worlds.flatMap(({ actions }) => actions.map(({ label }) => label));
 

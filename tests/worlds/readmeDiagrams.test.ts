@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
-import { createStatechart, OFF, type Statechart } from '../../src/simulation/machines/statechart.ts';
-import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
-import { worlds } from '../../src/worlds/registry/worlds.ts';
+import { createStatechart, OFF, type Statechart } from '#engine/simulation/machines/statechart.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import { worlds } from '#worlds/registry/worlds.ts';
 import { getMachines } from '../support/statecharts.ts';
 
 const toName = (id: string) => (id === OFF ? '[*]' : id.replaceAll('.', '_'));

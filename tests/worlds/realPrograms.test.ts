@@ -1,6 +1,6 @@
 // Checks the simulation against what real programs did. `npm run test:real` repeats those experiments.
 import { describe, expect, it } from 'vitest';
-import { KNOWN_DIFFERENCES } from '../../src/app/pages/knownDifferences.ts';
+import { KNOWN_DIFFERENCES } from '#page/app/pages/knownDifferences.ts';
 import { SUITES } from '../real/experiments/index.ts';
 import { expectOnlyKnownDifference, getTitle } from '../real/support/experiment.ts';
 import { readObservations } from '../real/support/observations.ts';

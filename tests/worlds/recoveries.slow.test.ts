@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { recordRun } from '../../src/analysis/record.ts';
-import { findScriptedFaults } from '../../src/failures/faults.ts';
-import { type RecordedRun, RunHistory } from '../../src/narration/runHistory.ts';
-import { TRUE_RATE_PPM } from '../../src/simulation/kernel/processClock.ts';
-import type { Command, Json, WorldView } from '../../src/simulation/kernel/types.ts';
-import { getCommands } from '../../src/simulation/scenarios/commands.ts';
-import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
-import { createRecovery, isRecoveryOf } from '../../src/simulation/scenarios/recoveries.ts';
-import type { ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
-import { getHarmRules } from '../../src/worlds/registry/harms.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { worlds } from '../../src/worlds/registry/worlds.ts';
+import { findScriptedFaults } from '#engine/failures/faults.ts';
+import { type RecordedRun, RunHistory } from '#engine/narration/runHistory.ts';
+import { TRUE_RATE_PPM } from '#engine/simulation/kernel/processClock.ts';
+import type { Command, Json, WorldView } from '#engine/simulation/kernel/types.ts';
+import { getCommands } from '#engine/simulation/scenarios/commands.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import { createRecovery, isRecoveryOf } from '#engine/simulation/scenarios/recoveries.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { recordRun } from '#runs/analysis/record.ts';
+import { getHarmRules } from '#worlds/registry/harms.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { worlds } from '#worlds/registry/worlds.ts';
 
 const FAULT_MS = 1_000;
 /** Late enough for a planned stop to be over. */

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { exercises } from '../../src/worlds/registry/exercises.ts';
-import { getRuleVersions } from '../../src/worlds/shared/exercises/exercise.ts';
+import { getRuleVersions } from '#worlds/common/exercises/exercise.ts';
+import { exercises } from '#worlds/registry/exercises.ts';
 
 const ADDED_IN_1_5_0 = [
   'short-waits',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { readLink } from '../../src/simulation/scenarios/link.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { WorldRun } from '../support/worldRun.ts';
 
 /* A script that means "all" or "the others" must still do so after the user has changed the number of processes. */

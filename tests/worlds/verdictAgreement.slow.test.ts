@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { narrate } from '../../src/analysis/narrate.ts';
-import { runScenario } from '../../src/analysis/run.ts';
-import { playToVerdict } from '../../src/features/session/playToVerdict.ts';
-import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
-import { getLoaders } from '../../src/worlds/registry/loaders.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { getPreset, getTexts, runTo, SCREENS } from '../scene/support.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import { playToVerdict } from '#page/features/session/playToVerdict.ts';
+import { narrate } from '#runs/analysis/narrate.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { getLoaders } from '#worlds/registry/loaders.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { getPreset, getTexts, runTo, SCREENS } from '../engine/scene/support.ts';
 
 /* A run pauses at its verdict, so the headline, the caption and the picture of that moment must agree with it. */
 

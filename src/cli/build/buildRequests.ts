@@ -1,11 +1,11 @@
-import { getLevelScenario } from '../../grader/programs/levels.ts';
-import type { PlanRequest } from '../../grader/programs/servedFile.ts';
-import { checkScenario } from '../../simulation/scenarios/schema.ts';
-import type { Checked, Scenario } from '../../simulation/scenarios/types.ts';
-import { accept, describeValue, formatAlternatives, refuse } from '../../simulation/scenarios/validation.ts';
-import { getWorld } from '../../worlds/registry/worlds.ts';
-import type { FaultPlan } from '../../worlds/shared/programs/faultPlan.ts';
-import { findPlayableLevel, type Level, type Program } from '../../worlds/shared/programs/program.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import type { Checked, Scenario } from '#engine/simulation/scenarios/types.ts';
+import { accept, describeValue, formatAlternatives, refuse } from '#engine/simulation/scenarios/validation.ts';
+import { getLevelScenario } from '#runs/grader/programs/levels.ts';
+import type { PlanRequest } from '#runs/grader/programs/servedFile.ts';
+import type { FaultPlan } from '#worlds/common/programs/faultPlan.ts';
+import { findPlayableLevel, type Level, type Program } from '#worlds/common/programs/program.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 /* Validates the bodies of the served page's requests. */
 

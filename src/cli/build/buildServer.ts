@@ -1,7 +1,7 @@
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { basename } from 'node:path';
-import { FILE_PATH, PLAN_PATH, RUN_PATH, type ServedFile, WORKSHOP_PATH } from '../../grader/programs/servedFile.ts';
-import type { Checked } from '../../simulation/scenarios/types.ts';
+import type { Checked } from '#engine/simulation/scenarios/types.ts';
+import { FILE_PATH, PLAN_PATH, RUN_PATH, type ServedFile, WORKSHOP_PATH } from '#runs/grader/programs/servedFile.ts';
 import { readRequestBody, sendError, sendJson } from '../live/http.ts';
 import { createLocalServer, createLongPoll } from '../live/localServer.ts';
 import { parsePlanRequest, parseRunRequest } from './buildRequests.ts';

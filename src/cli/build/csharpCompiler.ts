@@ -3,8 +3,8 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync 
 import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import process from 'node:process';
-import { appendFile, splitListing } from '../../grader/programs/listing.ts';
-import { ProgramError, type ProgramWarning } from '../../simulation/programs/protocol.ts';
+import { ProgramError, type ProgramWarning } from '#engine/simulation/programs/protocol.ts';
+import { appendFile, splitListing } from '#runs/grader/programs/listing.ts';
 import {
   getSourceName,
   hasOwnEntryPoint,

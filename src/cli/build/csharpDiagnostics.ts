@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { ProgramError, type ProgramWarning } from '../../simulation/programs/protocol.ts';
+import { ProgramError, type ProgramWarning } from '#engine/simulation/programs/protocol.ts';
 
 /** The names under which the learner's files are compiled. */
 export const getSourceName = (index: number): string => `LearnerProgram${index}.cs`;

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
-import { createCSharpGuide } from '../../grader/programs/csharpGuide.ts';
-import type { ProgramGuide } from '../../grader/programs/servedFile.ts';
-import type { Program } from '../../worlds/shared/programs/program.ts';
+import { createCSharpGuide } from '#runs/grader/programs/csharpGuide.ts';
+import type { ProgramGuide } from '#runs/grader/programs/servedFile.ts';
+import type { Program } from '#worlds/common/programs/program.ts';
 import type { RuleHost } from '../context.ts';
 
 /** A program's guide, with the code from the package's `csharp/programs`. */

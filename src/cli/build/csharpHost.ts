@@ -1,5 +1,5 @@
 import { closeSync, openSync, readFileSync } from 'node:fs';
-import type { CodeError } from '../../grader/ruleCodeError.ts';
+import { capitalize } from '#common/utils/text.ts';
 import {
   LimitError,
   ProgramError,
@@ -7,10 +7,10 @@ import {
   type ProgramInput,
   type ProgramOutput,
   type ProgramWarning,
-} from '../../simulation/programs/protocol.ts';
-import { capitalize } from '../../utils/text.ts';
-import { getCallNames, type Program } from '../../worlds/shared/programs/program.ts';
-import { COMMON_CALLS } from '../../worlds/shared/programs/tapeSchema.ts';
+} from '#engine/simulation/programs/protocol.ts';
+import type { CodeError } from '#runs/grader/ruleCodeError.ts';
+import { getCallNames, type Program } from '#worlds/common/programs/program.ts';
+import { COMMON_CALLS } from '#worlds/common/programs/tapeSchema.ts';
 import type { RuleHost } from '../context.ts';
 import { DEFAULT_TIMEOUTS, openLines } from '../program.ts';
 import { openFifoLines } from './fifoLines.ts';

@@ -11,9 +11,9 @@ import {
 } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { GUARD, withGuard } from '../../grader/programs/csharpGuard.ts';
-import { packageCommand } from '../../package/packageCommand.ts';
-import { ProgramError } from '../../simulation/programs/protocol.ts';
+import { packageCommand } from '#common/package/packageCommand.ts';
+import { ProgramError } from '#engine/simulation/programs/protocol.ts';
+import { GUARD, withGuard } from '#runs/grader/programs/csharpGuard.ts';
 import { writeFileIfMissing } from '../learnerFile.ts';
 import { escapeForMSBuild } from './dotnet.ts';
 import type { ProgramFile } from './language.ts';

@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import process from 'node:process';
-import { describeDotnetSdk, MIN_DOTNET_SDK } from '../../package/requirements.ts';
-import { ProgramError } from '../../simulation/programs/protocol.ts';
+import { describeDotnetSdk, MIN_DOTNET_SDK } from '#common/package/requirements.ts';
+import { ProgramError } from '#engine/simulation/programs/protocol.ts';
 
 const DOWNLOAD_URL = 'https://dotnet.microsoft.com/download';
 

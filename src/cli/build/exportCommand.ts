@@ -1,10 +1,10 @@
 import { lstatSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, extname, join, relative, resolve } from 'node:path';
-import { REAL_SERVICES } from '../../export/exportable.ts';
-import type { Files, LearnerCode } from '../../export/projectFiles.ts';
-import { ProgramError } from '../../simulation/programs/protocol.ts';
-import { accept, describeValue, formatAlternatives, refuse } from '../../simulation/scenarios/validation.ts';
-import { findProgram } from '../../worlds/registry/programs.ts';
+import { ProgramError } from '#engine/simulation/programs/protocol.ts';
+import { accept, describeValue, formatAlternatives, refuse } from '#engine/simulation/scenarios/validation.ts';
+import { REAL_SERVICES } from '#runs/export/exportable.ts';
+import type { Files, LearnerCode } from '#runs/export/projectFiles.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import type { CliCommand } from '../context.ts';
 import { write } from '../output.ts';
 import { findOwnProject } from './csharpProject.ts';
@@ -40,7 +40,7 @@ export const exportCommand: CliCommand = async ({ args, ruleHost, stdout }) => {
     return refuse('FILE', `${describeValue(name)} is neither C# nor TypeScript: ${expected}`);
 
   const file = { program, name, path: resolve(ruleHost!.folder, name) };
-  const { listProjectFiles } = await import('../../export/projectFiles.ts');
+  const { listProjectFiles } = await import('#runs/export/projectFiles.ts');
   try {
     const code = extension === '.cs' ? await readCSharp(file) : await readTypeScript(file);
     const conflict = writeUnlessTaken(resolve(ruleHost!.folder, folderName), listProjectFiles(program, code));
@@ -60,7 +60,7 @@ const createWrongProgramError = (id: string, reason: string) =>
   new ProgramError(`This isn’t a ${id}, because it ${reason}. Pass the file that you grade with "build ${id}".`);
 
 async function readTypeScript({ program: { id }, path }: ProgramFile): Promise<LearnerCode> {
-  const { transpile } = await import('../../grader/sandbox/transpile.ts');
+  const { transpile } = await import('#runs/grader/sandbox/transpile.ts');
   const { text } = transpile(readCode(path));
   const isExported = (name: string) => new RegExp(`\\bexports\\.\\s*${name}\\b`).test(text);
   const hasEntry = isExported(id) || (isExported('default') && text.includes(REQUIRED_CLIENTS[id]!.name));

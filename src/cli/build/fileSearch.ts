@@ -1,8 +1,8 @@
 import { setImmediate } from 'node:timers/promises';
-import { getLevelScenario, type ProgramRun } from '../../grader/programs/levels.ts';
-import { findBug, type SearchProgress } from '../../grader/search/findBug.ts';
-import type { PlanFailure, PlanRunner } from '../../grader/search/tryPlan.ts';
-import type { Program } from '../../worlds/shared/programs/program.ts';
+import { getLevelScenario, type ProgramRun } from '#runs/grader/programs/levels.ts';
+import { findBug, type SearchProgress } from '#runs/grader/search/findBug.ts';
+import type { PlanFailure, PlanRunner } from '#runs/grader/search/tryPlan.ts';
+import type { Program } from '#worlds/common/programs/program.ts';
 import type { FileGrader } from './fileGrader.ts';
 import { type SearchThreads, startSearchThreads } from './searchThreads.ts';
 

@@ -1,7 +1,7 @@
-import type { ProgramRun } from '../../grader/programs/levels.ts';
-import { type LevelWarnings, mergeRuleWarnings } from '../../grader/programs/ruleWarnings.ts';
-import type { LevelResults } from '../../grader/programs/servedFile.ts';
-import type { Level, Program, RuleWarning } from '../../worlds/shared/programs/program.ts';
+import type { ProgramRun } from '#runs/grader/programs/levels.ts';
+import { type LevelWarnings, mergeRuleWarnings } from '#runs/grader/programs/ruleWarnings.ts';
+import type { LevelResults } from '#runs/grader/programs/servedFile.ts';
+import type { Level, Program, RuleWarning } from '#worlds/common/programs/program.ts';
 
 /** `shownRun` is the failing run, or else the first. No seed is tried after a failure. */
 export type LevelGrade = {

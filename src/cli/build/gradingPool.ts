@@ -1,6 +1,6 @@
 import { Worker } from 'node:worker_threads';
-import type { ProgramRequest } from '../../grader/messages.ts';
-import type { Level, Program } from '../../worlds/shared/programs/program.ts';
+import type { ProgramRequest } from '#runs/grader/messages.ts';
+import type { Level, Program } from '#worlds/common/programs/program.ts';
 import type { Grade } from './grade.ts';
 
 /** The main thread sends more only between its own runs, so each thread needs a few in reserve. */

@@ -1,8 +1,8 @@
 import { on } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { parentPort, workerData } from 'node:worker_threads';
-import { handleProgramRequest } from '../../grader/programs/requests.ts';
-import { loadEngine } from '../../grader/sandbox/sandbox.ts';
+import { handleProgramRequest } from '#runs/grader/programs/requests.ts';
+import { loadEngine } from '#runs/grader/sandbox/sandbox.ts';
 
 /*
  * The entry point of a thread in `gradingPool.ts` or `searchThreads.ts`. It answers each request in order: a level's run

@@ -1,7 +1,7 @@
-import type { OpenHost } from '../../grader/programs/runtime.ts';
-import type { LanguageId, ProgramGuide } from '../../grader/programs/servedFile.ts';
-import type { CodeError } from '../../grader/ruleCodeError.ts';
-import type { Harm, Level, Program } from '../../worlds/shared/programs/program.ts';
+import type { OpenHost } from '#runs/grader/programs/runtime.ts';
+import type { LanguageId, ProgramGuide } from '#runs/grader/programs/servedFile.ts';
+import type { CodeError } from '#runs/grader/ruleCodeError.ts';
+import type { Harm, Level, Program } from '#worlds/common/programs/program.ts';
 import type { RuleHost } from '../context.ts';
 import type { Grade } from './grade.ts';
 

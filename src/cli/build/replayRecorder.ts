@@ -1,12 +1,12 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { getProgramWorld } from '../../grader/programs/levels.ts';
-import type { CodeError } from '../../grader/ruleCodeError.ts';
-import { MICROS_PER_SECOND } from '../../simulation/kernel/time.ts';
-import type { TraceEntry } from '../../simulation/kernel/types.ts';
-import { ProgramError, type ProgramInput, type ProgramOutput } from '../../simulation/programs/protocol.ts';
-import { capitalize } from '../../utils/text.ts';
-import type { Harm, Level } from '../../worlds/shared/programs/program.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { MICROS_PER_SECOND } from '#engine/simulation/kernel/time.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { ProgramError, type ProgramInput, type ProgramOutput } from '#engine/simulation/programs/protocol.ts';
+import { getProgramWorld } from '#runs/grader/programs/levels.ts';
+import type { CodeError } from '#runs/grader/ruleCodeError.ts';
+import type { Harm, Level } from '#worlds/common/programs/program.ts';
 import type { ProgramFile, ReplayRecorder } from './language.ts';
 import { toPlainLine } from './report.ts';
 

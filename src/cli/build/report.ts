@@ -1,25 +1,24 @@
-import { REAL_SERVICES } from '../../export/exportable.ts';
-import { ABOUT_LEVEL, findDiagnosis } from '../../grader/programs/diagnosis.ts';
-import { describeFailure, type EvidenceCard, formatCard, getEvidence } from '../../grader/programs/evidenceCards.ts';
-import type { ProgramRun } from '../../grader/programs/levels.ts';
-import { formatFileAndLine, locateLine } from '../../grader/programs/listing.ts';
+import { packageCommand } from '#common/package/packageCommand.ts';
+import { formatList } from '#common/utils/text.ts';
+import { MICROS_PER_SECOND, microsToMs } from '#engine/simulation/kernel/time.ts';
+import type { ProgramWarning } from '#engine/simulation/programs/protocol.ts';
+import { withDisplayNamesCapitalised } from '#engine/simulation/scenarios/names.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { createProgramLinks } from '#page/state/programLink.ts';
+import { REAL_SERVICES } from '#runs/export/exportable.ts';
+import { ABOUT_LEVEL, findDiagnosis } from '#runs/grader/programs/diagnosis.ts';
+import { describeFailure, type EvidenceCard, formatCard, getEvidence } from '#runs/grader/programs/evidenceCards.ts';
+import type { ProgramRun } from '#runs/grader/programs/levels.ts';
+import { formatFileAndLine, locateLine } from '#runs/grader/programs/listing.ts';
 import {
   describeRuleWarnings,
   formatWarningPlace,
   isRuleWarning,
   mergeRuleWarnings,
-} from '../../grader/programs/ruleWarnings.ts';
-import type { LevelGuide, ProgramGuide } from '../../grader/programs/servedFile.ts';
-import type { CodeError } from '../../grader/ruleCodeError.ts';
-import { packageCommand } from '../../package/packageCommand.ts';
-import { MICROS_PER_SECOND, microsToMs } from '../../simulation/kernel/time.ts';
-import type { ProgramWarning } from '../../simulation/programs/protocol.ts';
-import { withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { createProgramLinks } from '../../state/programLink.ts';
-import { formatList } from '../../utils/text.ts';
-import { getWorld } from '../../worlds/registry/worlds.ts';
-import { findCauseHint } from '../../worlds/shared/programs/causeHint.ts';
+} from '#runs/grader/programs/ruleWarnings.ts';
+import type { LevelGuide, ProgramGuide } from '#runs/grader/programs/servedFile.ts';
+import type { CodeError } from '#runs/grader/ruleCodeError.ts';
+import { findCauseHint } from '#worlds/common/programs/causeHint.ts';
 import {
   type CountTable,
   countRuns,
@@ -28,7 +27,8 @@ import {
   type Level,
   type Program,
   showsOnlyTable,
-} from '../../worlds/shared/programs/program.ts';
+} from '#worlds/common/programs/program.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { withCommandPrefix } from '../commandPrefix.ts';
 import { indent } from '../output.ts';
 import { type Grade, type LevelGrade, passesAll, toWarnings } from './grade.ts';

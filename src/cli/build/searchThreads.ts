@@ -1,6 +1,6 @@
 import type { Worker } from 'node:worker_threads';
-import type { ProgramRequest } from '../../grader/messages.ts';
-import type { PlanOutcome, PlanRunner } from '../../grader/search/tryPlan.ts';
+import type { ProgramRequest } from '#runs/grader/messages.ts';
+import type { PlanOutcome, PlanRunner } from '#runs/grader/search/tryPlan.ts';
 
 /** `start` starts a `gradingThread.ts`. */
 export type SearchThreads = { readonly count: number; start(): Worker };

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { ProgramError } from '../../simulation/programs/protocol.ts';
-import { decodeText } from '../../simulation/scenarios/encoding.ts';
-import { IS_WORK_FILE, isWorkFile } from '../../simulation/scenarios/workFileFormat.ts';
+import { ProgramError } from '#engine/simulation/programs/protocol.ts';
+import { decodeText } from '#engine/simulation/scenarios/encoding.ts';
+import { IS_WORK_FILE, isWorkFile } from '#engine/simulation/scenarios/workFileFormat.ts';
 
 const MAX_FILE_BYTES = 200_000;
 const COMPILE_INCLUDE = /<Compile\s[^>]*?Include\s*=\s*(["'])(.*?)\1/g;

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { createDeclarations, DECLARATIONS_HEADER } from '../../grader/programs/declarations.ts';
+import { createDeclarations, DECLARATIONS_HEADER } from '#runs/grader/programs/declarations.ts';
 import { writeFileIfMissing } from '../learnerFile.ts';
 import type { Language, ProgramFile } from './language.ts';
 
@@ -45,8 +45,8 @@ export const typescript: Language = {
     mkdirSync(dirname(file.path), { recursive: true });
     const isNew = writeFileIfMissing(file.path, createStarter(file));
     const notices = [isNew ? `Created ${file.name} with the starter code.` : undefined, writeDeclarations(file)];
-    const { loadEngine } = await import('../../grader/sandbox/sandbox.ts');
-    const { compileProgram } = await import('../../grader/programs/runtime.ts');
+    const { loadEngine } = await import('#runs/grader/sandbox/sandbox.ts');
+    const { compileProgram } = await import('#runs/grader/programs/runtime.ts');
     const engine = await loadEngine(readFileSync(host.engineUrl));
     return {
       notices: notices.filter((notice) => notice !== undefined),

@@ -1,6 +1,6 @@
-import type { ProgramRun } from '../../grader/programs/levels.ts';
-import type { LevelTexts } from '../../grader/programs/servedFile.ts';
-import type { Program } from '../../worlds/shared/programs/program.ts';
+import type { ProgramRun } from '#runs/grader/programs/levels.ts';
+import type { LevelTexts } from '#runs/grader/programs/servedFile.ts';
+import type { Program } from '#worlds/common/programs/program.ts';
 import { type Grade, passesAll } from './grade.ts';
 import { createRunLinks, formatFailure } from './report.ts';
 

@@ -1,21 +1,21 @@
 import { createReadStream } from 'node:fs';
-import { checkSubject } from '../../config-check/checkSubject.ts';
-import { decodeConfig, FILES_TO_CHOOSE, MAX_CONFIG_BYTES, refuseNothing } from '../../config-check/reader/decode.ts';
-import { type Reading, readSubjects } from '../../config-check/reader/readSubjects.ts';
-import { type ConfigFile, type Refusal, type Subject, UNNAMED } from '../../config-check/reader/types.ts';
-import { getAbsentValues } from '../../config-check/reader/values.ts';
-import type { JobTimes, StackCheck } from '../../config-check/rule.ts';
+import { DAY_MS } from '#engine/simulation/scenarios/commands.ts';
+import { writeLink } from '#engine/simulation/scenarios/link.ts';
+import type { Checked } from '#engine/simulation/scenarios/types.ts';
+import { accept, describeValue, formatAlternatives, refuse } from '#engine/simulation/scenarios/validation.ts';
+import { checkSubject } from '#tools/config-check/checkSubject.ts';
+import { decodeConfig, FILES_TO_CHOOSE, MAX_CONFIG_BYTES, refuseNothing } from '#tools/config-check/reader/decode.ts';
+import { type Reading, readSubjects } from '#tools/config-check/reader/readSubjects.ts';
+import { type ConfigFile, type Refusal, type Subject, UNNAMED } from '#tools/config-check/reader/types.ts';
+import { getAbsentValues } from '#tools/config-check/reader/values.ts';
+import type { JobTimes, StackCheck } from '#tools/config-check/rule.ts';
 import {
   findStackCheck,
   getStackCheck,
   lacksJobTime,
   listNotChecked,
   STACK_CHECKS,
-} from '../../config-check/stacks.ts';
-import { DAY_MS } from '../../simulation/scenarios/commands.ts';
-import { writeLink } from '../../simulation/scenarios/link.ts';
-import type { Checked } from '../../simulation/scenarios/types.ts';
-import { accept, describeValue, formatAlternatives, refuse } from '../../simulation/scenarios/validation.ts';
+} from '#tools/config-check/stacks.ts';
 import type { CliCommand, CommandContext } from '../context.ts';
 import { parseBaseUrl } from '../linkCommands.ts';
 import { type ParsedArgs, parseDurationOption } from '../options.ts';

@@ -1,9 +1,9 @@
-import { formatFieldValue } from '../../config-check/fields.ts';
-import { type FieldValue, formatPlace, type Refusal, type Subject } from '../../config-check/reader/types.ts';
-import type { ConfigFinding, FailureRef, Replayed, SubjectReport } from '../../config-check/types.ts';
-import { getPageAddress } from '../../failures/pageId.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
-import type { VendorRow } from '../../vendors/row.ts';
+import { getPageAddress } from '#engine/failures/pageId.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { VendorRow } from '#engine/vendors/row.ts';
+import { formatFieldValue } from '#tools/config-check/fields.ts';
+import { type FieldValue, formatPlace, type Refusal, type Subject } from '#tools/config-check/reader/types.ts';
+import type { ConfigFinding, FailureRef, Replayed, SubjectReport } from '#tools/config-check/types.ts';
 import { colorVerdict } from '../color.ts';
 import type { Sink } from '../output.ts';
 

@@ -1,19 +1,19 @@
-import type { FieldValue, Subject } from '../../config-check/reader/types.ts';
-import { describeForm, isLegalValue } from '../../config-check/reader/values.ts';
-import { getStackCheck } from '../../config-check/stacks.ts';
-import { durationOrText, numberOrText } from '../../simulation/scenarios/parameterText.ts';
-import type { Checked } from '../../simulation/scenarios/types.ts';
+import { durationOrText, numberOrText } from '#engine/simulation/scenarios/parameterText.ts';
+import type { Checked } from '#engine/simulation/scenarios/types.ts';
 import {
   accept,
   describeValue,
   didYouMean,
   formatAlternatives,
   refuse,
-} from '../../simulation/scenarios/validation.ts';
-import { getSpellings, normalizeKey } from '../../vendors/lookup.ts';
-import { convertVendorValue } from '../../vendors/readValue.ts';
-import type { SettingValue, VendorRow } from '../../vendors/row.ts';
-import { writeVendorValue } from '../../vendors/writeValue.ts';
+} from '#engine/simulation/scenarios/validation.ts';
+import { getSpellings, normalizeKey } from '#engine/vendors/lookup.ts';
+import { convertVendorValue } from '#engine/vendors/readValue.ts';
+import type { SettingValue, VendorRow } from '#engine/vendors/row.ts';
+import { writeVendorValue } from '#engine/vendors/writeValue.ts';
+import type { FieldValue, Subject } from '#tools/config-check/reader/types.ts';
+import { describeForm, isLegalValue } from '#tools/config-check/reader/values.ts';
+import { getStackCheck } from '#tools/config-check/stacks.ts';
 import type { ParsedArgs } from '../options.ts';
 
 /** Gives each subject the values of `--set` that its stack has. The limits are the vendor's, not the simulation's. */

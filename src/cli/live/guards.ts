@@ -1,7 +1,7 @@
 import { createHash, createHmac, randomBytes } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
 import { isIP } from 'node:net';
-import type { Role } from '../../live-protocol/liveSession.ts';
+import type { Role } from '#runs/live-protocol/liveSession.ts';
 
 /** Crockford's Base32: people type session names, so look-alike characters are excluded. */
 const NAME_ALPHABET = '0123456789abcdefghjkmnpqrstvwxyz';

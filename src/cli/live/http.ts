@@ -1,7 +1,7 @@
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { type AddressInfo, connect } from 'node:net';
-import type { Checked } from '../../simulation/scenarios/types.ts';
-import { accept, refuse } from '../../simulation/scenarios/validation.ts';
+import type { Checked } from '#engine/simulation/scenarios/types.ts';
+import { accept, refuse } from '#engine/simulation/scenarios/validation.ts';
 
 const LOOPBACK_ADDRESSES = ['127.0.0.1', '::1'];
 /** A listener on loopback accepts immediately, but a refusal may be slow, and a firewall may send none. */

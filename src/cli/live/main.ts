@@ -1,7 +1,7 @@
 import { networkInterfaces, release } from 'node:os';
 import process from 'node:process';
 import { renderUnicodeCompact } from 'uqr';
-import { redactSecrets } from '../../utils/trainerLink.ts';
+import { redactSecrets } from '#common/utils/trainerLink.ts';
 import { COMMAND_TABLE } from '../commandTable.ts';
 import { formatCommandHelp } from '../help.ts';
 import { getOptionNames, parseCommandArgs, parseIntegerOption } from '../options.ts';

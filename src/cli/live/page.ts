@@ -1,5 +1,5 @@
 import process from 'node:process';
-import { redactSecrets } from '../../utils/trainerLink.ts';
+import { redactSecrets } from '#common/utils/trainerLink.ts';
 import { PAGE_OPTIONS } from '../commandTable.ts';
 import { formatOverview } from '../help.ts';
 import { parseCommandArgs, parseIntegerOption } from '../options.ts';

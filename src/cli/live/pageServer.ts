@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import process from 'node:process';
-import type { Checked } from '../../simulation/scenarios/types.ts';
-import { accept } from '../../simulation/scenarios/validation.ts';
+import type { Checked } from '#engine/simulation/scenarios/types.ts';
+import { accept } from '#engine/simulation/scenarios/validation.ts';
 import { listen, sendError } from './http.ts';
 import { createPageHandlers, isIndexPath } from './staticFiles.ts';
 

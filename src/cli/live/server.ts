@@ -1,16 +1,16 @@
 import { randomBytes } from 'node:crypto';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import { BUILD_HEADER, UNKNOWN_SESSION_HEADER } from '../../live-protocol/headers.ts';
-import { LIVE_LIMITS } from '../../live-protocol/limits.ts';
-import type { LiveSession, Role } from '../../live-protocol/liveSession.ts';
-import { LiveSessionRegistry } from '../../live-protocol/liveSessionRegistry.ts';
+import { packageFile } from '#common/package/packageFile.prepared.ts';
+import { BUILD_HEADER, UNKNOWN_SESSION_HEADER } from '#runs/live-protocol/headers.ts';
+import { LIVE_LIMITS } from '#runs/live-protocol/limits.ts';
+import type { LiveSession, Role } from '#runs/live-protocol/liveSession.ts';
+import { LiveSessionRegistry } from '#runs/live-protocol/liveSessionRegistry.ts';
 import {
   parseParticipantUpdate,
   parsePresenterUpdate,
   parseRemoteAction,
   parseSubmissions,
-} from '../../live-protocol/messages.ts';
-import { packageFile } from '../../package/packageFile.prepared.ts';
+} from '#runs/live-protocol/messages.ts';
 import {
   createSecret,
   deriveNotesKey,

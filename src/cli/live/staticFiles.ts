@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { basename, join } from 'node:path';
 import sirv from 'sirv';
-import { packageFile } from '../../package/packageFile.prepared.ts';
+import { packageFile } from '#common/package/packageFile.prepared.ts';
 import { createSecret, deriveSessionName } from './guards.ts';
 import { sendError } from './http.ts';
 

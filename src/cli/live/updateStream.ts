@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { Listener, LiveSession, Role } from '../../live-protocol/liveSession.ts';
+import type { Listener, LiveSession, Role } from '#runs/live-protocol/liveSession.ts';
 
 /** A stream is closed after about this long and the client reconnects, which detects connections that died silently. */
 const STREAM_DURATION_MS = 60_000;

@@ -1,8 +1,8 @@
 import { relative, resolve } from 'node:path';
 import process from 'node:process';
-import { hasLogName } from '../../log-parser/file/isLog.ts';
-import { describeOtherFiles } from '../../log-parser/formats/omission.ts';
-import { redactSecrets } from '../../utils/trainerLink.ts';
+import { redactSecrets } from '#common/utils/trainerLink.ts';
+import { hasLogName } from '#tools/log-parser/file/isLog.ts';
+import { describeOtherFiles } from '#tools/log-parser/formats/omission.ts';
 import { COMMAND_TABLE } from '../commandTable.ts';
 import { formatCommandHelp } from '../help.ts';
 import { LogFolder } from '../logFolder.ts';

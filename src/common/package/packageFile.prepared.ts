@@ -1,6 +1,8 @@
 type Manifest = { readonly name: string; readonly version: string };
 
-const [manifest] = Object.values(import.meta.glob<Manifest>('../../package.json', { import: 'default', eager: true }));
+const [manifest] = Object.values(
+  import.meta.glob<Manifest>('../../../package.json', { import: 'default', eager: true }),
+);
 
 export const packageVersion: string = manifest!.version;
 

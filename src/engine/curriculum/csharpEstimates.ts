@@ -1,4 +1,4 @@
-import { sum } from '../utils/math.ts';
+import { sum } from '#common/utils/math.ts';
 import { stageIds } from './lesson.ts';
 import type { Plan } from './plan.ts';
 import type { Step } from './step.ts';

@@ -1,4 +1,4 @@
-import { describeDotnetSdk, NODE_REQUIREMENT } from '../package/requirements.ts';
+import { describeDotnetSdk, NODE_REQUIREMENT } from '#common/package/requirements.ts';
 import { type Contingency, PLAYGROUND_STEP_ID } from './lesson.ts';
 import type { Plan } from './plan.ts';
 import type { RoomKind } from './roomKind.ts';

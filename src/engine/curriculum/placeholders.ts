@@ -1,5 +1,5 @@
-import { formatMs } from '../format/duration.ts';
-import { formatCounted, formatNumber, formatShare } from '../format/format.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatCounted, formatNumber, formatShare } from '#common/format/format.ts';
 import type { MetricValue } from '../simulation/metrics/metric.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
 import { formatScenarioValue, parseValueReference, withoutLineBreak } from './scenarioValue.ts';

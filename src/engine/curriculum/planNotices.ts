@@ -1,5 +1,5 @@
+import { formatList } from '#common/utils/text.ts';
 import { describeValue } from '../simulation/scenarios/validation.ts';
-import { formatList } from '../utils/text.ts';
 import type { Addition, ResolvedPlan } from './resolvePlan.ts';
 import type { Step } from './step.ts';
 

@@ -1,7 +1,7 @@
-import { formatMsInWords } from '../format/duration.ts';
-import { formatNumber, formatShare } from '../format/format.ts';
+import { formatMsInWords } from '#common/format/duration.ts';
+import { formatNumber, formatShare } from '#common/format/format.ts';
+import { formatList } from '#common/utils/text.ts';
 import type { Json, Scenario } from '../simulation/scenarios/types.ts';
-import { formatList } from '../utils/text.ts';
 
 /** How a value is formatted. By default, inferred from the unit suffix of the parameter's name. */
 const VALUE_FORMATS = ['percent', 'duration', 'perSecond', 'number', 'list', 'word'] as const;

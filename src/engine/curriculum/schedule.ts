@@ -1,4 +1,4 @@
-import { sum } from '../utils/math.ts';
+import { sum } from '#common/utils/math.ts';
 import type { PlacedStep } from './lessonPath.ts';
 import { isExercise } from './step.ts';
 

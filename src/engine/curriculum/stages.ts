@@ -1,5 +1,5 @@
-import { sumBy } from '../utils/math.ts';
-import { capitalize } from '../utils/text.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { capitalize } from '#common/utils/text.ts';
 import { type StageId, stageIds } from './lesson.ts';
 import type { LessonPath, PlacedStep } from './lessonPath.ts';
 

@@ -1,10 +1,10 @@
+import { getFirstSentence } from '#common/utils/text.ts';
 import type { FixText } from '../failures/failureTexts.ts';
 import type { WhySubject } from '../narration/why.ts';
 import type { FixCode } from '../recipes/fixCode.ts';
 import type { Evidence } from '../scene/result/evidence.ts';
 import type { OnCallId } from '../simulation/scenarios/onCall.ts';
 import type { PlaygroundId } from '../simulation/scenarios/playgroundPreset.ts';
-import { getFirstSentence } from '../utils/text.ts';
 import type { StackId } from '../vendors/stacks.ts';
 
 /** A fix that a lesson teaches. `createFixLookup` takes it from the catalogue, unless that has no entry for it. */

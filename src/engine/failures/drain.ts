@@ -1,10 +1,10 @@
-import { formatMs } from '../format/duration.ts';
-import { formatCounted } from '../format/format.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { maxOf } from '#common/utils/math.ts';
+import { formatList } from '#common/utils/text.ts';
 import { getEntryMs } from '../narration/runEvents.ts';
 import { timeLink } from '../narration/wording.ts';
 import type { WorldTypes } from '../simulation/kernel/types.ts';
-import { maxOf } from '../utils/math.ts';
-import { formatList } from '../utils/text.ts';
 import type { RunEvidence } from './evidence.ts';
 
 /* How long a burst takes to work off, while the number of workers and the job time may change. */

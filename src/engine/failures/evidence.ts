@@ -1,10 +1,10 @@
+import { maxOf } from '#common/utils/math.ts';
 import { getEntryMs } from '../narration/runEvents.ts';
 import { type RecordedRun, RunHistory } from '../narration/runHistory.ts';
 import type { Victims } from '../narration/why.ts';
 import { parseAddress } from '../simulation/kernel/addresses.ts';
 import type { Address, TraceEntry, WorldTypes } from '../simulation/kernel/types.ts';
 import type { ScenarioEntry } from '../simulation/scenarios/types.ts';
-import { maxOf } from '../utils/math.ts';
 import { type Fault, type FaultCommandName, findScriptedFaults } from './faults.ts';
 import { median, SECOND_MS } from './formulas.ts';
 import type { HarmRules } from './harmRules.ts';

@@ -1,9 +1,9 @@
+import { sumBy } from '#common/utils/math.ts';
+import { capitalize, escapeRegExp } from '#common/utils/text.ts';
 import type { Address, EntryKind, TraceEntry, WorldTypes, WorldView } from '../simulation/kernel/types.ts';
 import type { Band } from '../simulation/metrics/metric.ts';
 import { withDisplayNames } from '../simulation/scenarios/names.ts';
 import type { ScenarioOf, World } from '../simulation/scenarios/types.ts';
-import { sumBy } from '../utils/math.ts';
-import { capitalize, escapeRegExp } from '../utils/text.ts';
 import { EntryIndex } from './entryIndex.ts';
 import { type EventsBookmark, RunEvents } from './runEvents.ts';
 import { formatProcesses } from './wording.ts';

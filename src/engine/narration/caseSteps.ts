@@ -1,5 +1,5 @@
+import { formatList } from '#common/utils/text.ts';
 import { type FixRow, getRowParameters, isSwitch, readOption } from '../simulation/scenarios/fixRows.ts';
-import { formatList } from '../utils/text.ts';
 import type { Answer, WhyStep } from './why.ts';
 
 /** The steps with their background. Each control that decided something is named once, with its value at that time. */

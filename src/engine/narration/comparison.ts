@@ -1,7 +1,7 @@
+import { escapeRegExp } from '#common/utils/text.ts';
 import { microsToMs } from '../simulation/kernel/time.ts';
 import type { Micros, TraceEntry, WorldTypes } from '../simulation/kernel/types.ts';
 import type { SideName } from '../simulation/scenarios/types.ts';
-import { escapeRegExp } from '../utils/text.ts';
 import { type CaptionCandidate, Priority } from './captionRule.ts';
 
 export type ComparedRun<W extends WorldTypes = WorldTypes> = {

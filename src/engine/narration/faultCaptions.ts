@@ -1,8 +1,8 @@
-import { formatMs } from '../format/duration.ts';
-import { formatFactor } from '../format/inWords.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatFactor } from '#common/format/inWords.ts';
+import { capitalize } from '#common/utils/text.ts';
 import { findMainSide, getCutOffSides, isClientAddress } from '../simulation/kernel/partitionSides.ts';
 import type { Address, WorldTypes } from '../simulation/kernel/types.ts';
-import { capitalize } from '../utils/text.ts';
 import { agree, type CaptionContext, getAddresses } from './captionContext.ts';
 import { type CaptionRule, type CaptionSentence, createRuleBuilder, Priority, unchanged } from './captionRule.ts';
 import { createPlannedStopRules } from './plannedStopCaptions.ts';

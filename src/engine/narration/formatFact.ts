@@ -1,4 +1,4 @@
-import { formatNumber } from '../format/format.ts';
+import { formatNumber } from '#common/format/format.ts';
 import type { KeyFacts } from '../simulation/machines/machineProcess.ts';
 import { withDisplayNames } from '../simulation/scenarios/names.ts';
 import type { World } from '../simulation/scenarios/types.ts';

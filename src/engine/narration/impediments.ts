@@ -1,4 +1,4 @@
-import { formatMs } from '../format/duration.ts';
+import { formatMs } from '#common/format/duration.ts';
 import { TRUE_RATE_PPM } from '../simulation/kernel/processClock.ts';
 import type { Address, KernelEntry, Micros, TraceEntry } from '../simulation/kernel/types.ts';
 import { findDropFault, findSlowLinks, getEntryIdAt } from './activeFaults.ts';

@@ -1,4 +1,5 @@
-import { formatMs } from '../format/duration.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { capitalize, formatList } from '#common/utils/text.ts';
 import { getCutOffSides } from '../simulation/kernel/partitionSides.ts';
 import { type DropReason, isKernelEntry } from '../simulation/kernel/trace.ts';
 import type {
@@ -14,7 +15,6 @@ import { formatMissedReason } from '../simulation/scenarios/formatMissedReason.t
 import { formatParameterValue } from '../simulation/scenarios/formatParameter.ts';
 import { withDisplayNames } from '../simulation/scenarios/names.ts';
 import type { ParameterDescription, ProcessDescription, Sentence } from '../simulation/scenarios/types.ts';
-import { capitalize, formatList } from '../utils/text.ts';
 import { getStopPhrase } from './plannedStops.ts';
 
 /* Event log sentences for the kernel's entries (faults, the network, parameters), shared by all worlds. */

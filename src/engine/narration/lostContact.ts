@@ -1,4 +1,4 @@
-import { formatMs } from '../format/duration.ts';
+import { formatMs } from '#common/format/duration.ts';
 import type { Address, KernelEntry } from '../simulation/kernel/types.ts';
 import {
   findBlockingFault,

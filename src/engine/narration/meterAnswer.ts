@@ -1,5 +1,5 @@
+import { maxOf } from '#common/utils/math.ts';
 import { applyTerms } from '../simulation/scenarios/terms.ts';
-import { maxOf } from '../utils/math.ts';
 import { cite, type ExplanationSentence, type RunHistory } from './runHistory.ts';
 import { sortByTime, withPresent } from './timeOrder.ts';
 import { type Backlog, groupWaits, isDueToFault, type Mechanism, type MeterQuestion, type Wait } from './waits.ts';

@@ -1,9 +1,9 @@
-import { formatMs } from '../format/duration.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { capitalize } from '#common/utils/text.ts';
 import { microsToMs } from '../simulation/kernel/time.ts';
 import type { Address, KernelEntry } from '../simulation/kernel/types.ts';
 import type { FaultTimeline } from '../simulation/metrics/faultTimeline.ts';
 import type { ParameterDescription } from '../simulation/scenarios/types.ts';
-import { capitalize } from '../utils/text.ts';
 import { getActiveFaults } from './timelineQueries.ts';
 import { timeLink } from './wording.ts';
 

@@ -1,7 +1,7 @@
-import { formatTime } from '../format/clock.ts';
-import { formatDuration } from '../format/duration.ts';
-import { formatCounted } from '../format/format.ts';
-import { formatFactor } from '../format/inWords.ts';
+import { formatTime } from '#common/format/clock.ts';
+import { formatDuration } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { formatFactor } from '#common/format/inWords.ts';
 import { findBlockingRule, getExtraDelay } from '../simulation/kernel/network.ts';
 import { TRUE_RATE_PPM } from '../simulation/kernel/processClock.ts';
 import type { Address, ProcessView, WorldView } from '../simulation/kernel/types.ts';

@@ -1,7 +1,7 @@
-import { formatMs } from '../format/duration.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatList } from '#common/utils/text.ts';
 import type { Address, Micros, Parameters, ProcessKind, RunningTimer, WorldTypes } from '../simulation/kernel/types.ts';
 import type { KeyFacts } from '../simulation/machines/machineProcess.ts';
-import { formatList } from '../utils/text.ts';
 
 export type FactValue = KeyFacts[string];
 

@@ -1,4 +1,5 @@
-import { formatMs } from '../format/duration.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { capitalize } from '#common/utils/text.ts';
 import { getCutOffSides, isClientAddress } from '../simulation/kernel/partitionSides.ts';
 import { isKernelEntry, isKind } from '../simulation/kernel/trace.ts';
 import type {
@@ -13,7 +14,6 @@ import type {
 import type { FaultTimeline } from '../simulation/metrics/faultTimeline.ts';
 import type { Band } from '../simulation/metrics/metric.ts';
 import type { ScenarioOf, World } from '../simulation/scenarios/types.ts';
-import { capitalize } from '../utils/text.ts';
 import { CausalIndex } from './causalIndex.ts';
 import { Drags, SLIDER_CHANGE_KINDS } from './drags.ts';
 import { EntryIndex } from './entryIndex.ts';

@@ -1,5 +1,5 @@
+import { maxOf } from '#common/utils/math.ts';
 import type { Micros } from '../simulation/kernel/types.ts';
-import { maxOf } from '../utils/math.ts';
 import { joinSentences } from './lostContact.ts';
 import { isChange } from './onset.ts';
 import type { ExplanationSentence, RunHistory } from './runHistory.ts';

@@ -1,7 +1,7 @@
-import { formatMoment } from '../format/clock.ts';
+import { formatMoment } from '#common/format/clock.ts';
+import { formatList, withOrdinalSuffix } from '#common/utils/text.ts';
 import { parseAddress } from '../simulation/kernel/addresses.ts';
 import type { Address, Micros } from '../simulation/kernel/types.ts';
-import { formatList, withOrdinalSuffix } from '../utils/text.ts';
 
 /** [5, 7, 9] → "jobs 5, 7 and 9". More than four become a count. */
 export function formatJobs(ids: readonly number[], noun = 'job'): string {

@@ -1,4 +1,4 @@
-import { toFencedBlock } from '../utils/markdown.ts';
+import { toFencedBlock } from '#common/utils/markdown.ts';
 import { type CheckDetail, describeCheck } from './checks.ts';
 import { type FixCode, getFixRecipe } from './fixCode.ts';
 import type { Block } from './recipe.ts';

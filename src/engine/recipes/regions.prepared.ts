@@ -1,7 +1,7 @@
 import { parseRegions } from './parseRegions.ts';
 
 // Not recursive, because an editor's build writes C# files into `obj`.
-const sources = import.meta.glob<string>(['../../csharp/recipes/*.cs', '../../csharp/recipes/Uncompiled/*.cs'], {
+const sources = import.meta.glob<string>(['../../../csharp/recipes/*.cs', '../../../csharp/recipes/Uncompiled/*.cs'], {
   query: '?raw',
   import: 'default',
   eager: true,

@@ -1,6 +1,6 @@
+import { clamp, sumBy } from '#common/utils/math.ts';
 import { getCutOffAddresses } from '../simulation/kernel/partitionSides.ts';
 import type { Address, WorldTypes, WorldView } from '../simulation/kernel/types.ts';
-import { clamp, sumBy } from '../utils/math.ts';
 import { MIN_FONT_PX } from './painter.ts';
 import { getPartitionSides } from './partitionGroups.ts';
 import { type Box, getCentre } from './parts/box.ts';

@@ -1,6 +1,6 @@
+import { round1 } from '#common/utils/math.ts';
 import type { Address, Rule, TraceEntry } from '../simulation/kernel/types.ts';
 import { applyTerms } from '../simulation/scenarios/terms.ts';
-import { round1 } from '../utils/math.ts';
 import { connects, getDrawnLinks } from './cuts.ts';
 import { getEdge, getPoolFrame, pathAlong, pointOnEdge } from './edges.ts';
 import { getTextBox } from './faultMarks.ts';

@@ -1,9 +1,9 @@
-import { formatCounted } from '../format/format.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { isSameList } from '#common/utils/values.ts';
 import type { Address, KernelEntry, Micros, TraceEntry, WorldView } from '../simulation/kernel/types.ts';
 import { findRulesWithCutPartition, withRules } from '../simulation/scenarios/cutPartition.ts';
 import { applyTerms, hasOwnNames } from '../simulation/scenarios/terms.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
-import { isSameList } from '../utils/values.ts';
 import { computeArrangedLayout } from './arrangedLayout.ts';
 import { drawBackground } from './background.ts';
 import { getCutBox, getDrawnLinks } from './cuts.ts';

@@ -1,7 +1,7 @@
+import { clamp, sumBy } from '#common/utils/math.ts';
 import { findBlockingRule } from '../simulation/kernel/network.ts';
 import type { Address, Rule } from '../simulation/kernel/types.ts';
 import { listPairs } from '../simulation/scenarios/cutPartition.ts';
-import { clamp, sumBy } from '../utils/math.ts';
 import { getEdge, getEdgeBounds, getOccupiedBoxes, pathAlong, pointOnEdge } from './edges.ts';
 import type { Cut, DrawnLink, Edge, SceneLayout } from './layout.ts';
 import {

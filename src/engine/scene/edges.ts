@@ -1,6 +1,6 @@
+import { clamp, round1 } from '#common/utils/math.ts';
 import { areConnected } from '../simulation/kernel/network.ts';
 import type { Address, Rule } from '../simulation/kernel/types.ts';
-import { clamp, round1 } from '../utils/math.ts';
 import { findDetour } from './detour.ts';
 import type { Edge, SceneLayout } from './layout.ts';
 import { getPartitionLabelBox } from './partitionGroups.ts';

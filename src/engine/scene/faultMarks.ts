@@ -1,4 +1,4 @@
-import { clamp, round1, sumBy } from '../utils/math.ts';
+import { clamp, round1, sumBy } from '#common/utils/math.ts';
 import { namesFault } from './faults.ts';
 import { FAULT_TONES, type Painter } from './painter.ts';
 import { type Box, centredBox, getCentre, overlapArea, type Point } from './parts/box.ts';

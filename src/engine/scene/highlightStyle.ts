@@ -1,4 +1,4 @@
-import { round1 } from '../utils/math.ts';
+import { round1 } from '#common/utils/math.ts';
 import type { Style } from './scene.ts';
 
 const OUTLINE_WIDTH = 1.5;

@@ -1,5 +1,5 @@
+import { clamp, sum, sumBy } from '#common/utils/math.ts';
 import type { Address, InFlight, KernelEntry, Rule } from '../simulation/kernel/types.ts';
-import { clamp, sum, sumBy } from '../utils/math.ts';
 import type { Network } from './network.ts';
 import { MIN_FONT_PX } from './painter.ts';
 import {

@@ -1,4 +1,4 @@
-import { round1 } from '../utils/math.ts';
+import { round1 } from '#common/utils/math.ts';
 import { drawFailureTab, drawPoisonMark, FAILURE_TAB } from './cardMarks.ts';
 import type { SceneLayout } from './layout.ts';
 import { createMessageMarks } from './messageMarks.ts';

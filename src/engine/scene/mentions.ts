@@ -1,8 +1,8 @@
 import { least, min } from 'd3-array';
+import { escapeRegExp } from '#common/utils/text.ts';
 import { getJobNoun, withDisplayNames } from '../simulation/scenarios/names.ts';
 import { applyTerms } from '../simulation/scenarios/terms.ts';
 import type { World } from '../simulation/scenarios/types.ts';
-import { escapeRegExp } from '../utils/text.ts';
 
 /** What a text refers to by name. The scene asks about each thing that it draws. */
 export type Mentions = {

@@ -1,8 +1,8 @@
-import { formatExactMs } from '../format/duration.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import { clamp, round1 } from '#common/utils/math.ts';
 import { microsToMs } from '../simulation/kernel/time.ts';
 import type { Address, KernelWorld, LinkConditions, Micros } from '../simulation/kernel/types.ts';
 import type { Parameters } from '../simulation/scenarios/types.ts';
-import { clamp, round1 } from '../utils/math.ts';
 import type { Notice, Style } from './scene.ts';
 
 /* Loss and delay that come from a run's parameters. They are read from the model's own links, so no world needs code for them. */

@@ -1,4 +1,4 @@
-import { clamp, sumBy } from '../utils/math.ts';
+import { clamp, sumBy } from '#common/utils/math.ts';
 import { getOccupiedBoxes } from './edges.ts';
 import { getTextBox } from './faultMarks.ts';
 import type { DrawnLink, SceneLayout } from './layout.ts';

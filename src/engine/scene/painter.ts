@@ -1,7 +1,7 @@
 import { range } from 'd3-array';
+import { round1, sumBy } from '#common/utils/math.ts';
 import { applyTerms, hasOwnNames } from '../simulation/scenarios/terms.ts';
 import type { Terms } from '../simulation/scenarios/types.ts';
-import { round1, sumBy } from '../utils/math.ts';
 import { drawFailureTab, drawPoisonMark } from './cardMarks.ts';
 import { getHighlightStyles } from './highlightStyle.ts';
 import type { Highlights } from './highlights.ts';

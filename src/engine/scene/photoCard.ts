@@ -1,4 +1,4 @@
-import { round1 } from '../utils/math.ts';
+import { round1 } from '#common/utils/math.ts';
 import type { Box, Point } from './parts/box.ts';
 import { getItemHue, lightDark, themedColour } from './parts/hue.ts';
 import { getPhotoLayers, PHOTO, type PhotoTone } from './parts/photo.ts';

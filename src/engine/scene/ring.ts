@@ -1,5 +1,5 @@
+import { sum } from '#common/utils/math.ts';
 import type { Address } from '../simulation/kernel/types.ts';
-import { sum } from '../utils/math.ts';
 import { getPartitionGroupInterior, type PartitionGroup, type Sides, withDividers } from './partitionGroups.ts';
 import {
   type Box,

@@ -1,4 +1,4 @@
-import { sumBy } from '../utils/math.ts';
+import { sumBy } from '#common/utils/math.ts';
 import type { SceneLayout } from './layout.ts';
 import { OPAQUE } from './masks.ts';
 import type { Painter } from './painter.ts';

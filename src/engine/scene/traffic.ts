@@ -1,5 +1,5 @@
+import { clamp } from '#common/utils/math.ts';
 import type { InFlight, KernelEntry, Message, Micros, WorldView } from '../simulation/kernel/types.ts';
-import { clamp } from '../utils/math.ts';
 import { getCutFraction, getDrawnLinks } from './cuts.ts';
 import { findClearFraction, getEdge, getEdgeKey, getOccupiedBoxes, pointOnEdge } from './edges.ts';
 import { getTextBox } from './faultMarks.ts';

@@ -1,4 +1,4 @@
-import { formatExactMs } from '../format/duration.ts';
+import { formatExactMs } from '#common/format/duration.ts';
 import type { SettingValue, VendorRow } from './row.ts';
 
 /** A value of our setting in the vendor's terms: "5 min", "true", "RangeAssignor". Undefined if it has no word for it. */

@@ -1,4 +1,4 @@
-import { parseDurationMs } from '../format/parseDuration.ts';
+import { parseDurationMs } from '#common/format/parseDuration.ts';
 import { formatDurationRange, getTypedUnitMs } from '../simulation/scenarios/durationRange.ts';
 import { checkParameter } from '../simulation/scenarios/parameters.ts';
 import type { Checked, ParameterDescription } from '../simulation/scenarios/types.ts';

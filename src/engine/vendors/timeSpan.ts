@@ -1,4 +1,4 @@
-import { parseDurationMs } from '../format/parseDuration.ts';
+import { parseDurationMs } from '#common/format/parseDuration.ts';
 
 /* .NET's TimeSpan, as a configuration writes it: `00:00:30`, `00:00:01.5`, or with days `1.12:00:00`. */
 

@@ -1,15 +1,22 @@
-import { concepts } from '../curriculum/reference/concepts.ts';
-import { getExampleScenario } from '../failures/exampleScenario.ts';
-import type { ErrorText, FailurePage, FailureText, FixText, PageId, ProductNote } from '../failures/failureTexts.ts';
-import type { FailureGroup } from '../failures/groups.ts';
-import { findPageId, getPageAddress } from '../failures/pageId.ts';
-import { unsimulatedFailures } from '../failures/unsimulated/index.ts';
-import { linkTo } from '../simulation/scenarios/linkPacking.ts';
+import { concepts } from '#engine/curriculum/reference/concepts.ts';
+import { getExampleScenario } from '#engine/failures/exampleScenario.ts';
+import type {
+  ErrorText,
+  FailurePage,
+  FailureText,
+  FixText,
+  PageId,
+  ProductNote,
+} from '#engine/failures/failureTexts.ts';
+import type { FailureGroup } from '#engine/failures/groups.ts';
+import { findPageId, getPageAddress } from '#engine/failures/pageId.ts';
+import { unsimulatedFailures } from '#engine/failures/unsimulated/index.ts';
+import { linkTo } from '#engine/simulation/scenarios/linkPacking.ts';
+import { getVendorKeys } from '#engine/vendors/lookup.ts';
+import { failureTextsByWorld } from '#worlds/registry/failureTexts.ts';
+import { getForWorld } from '#worlds/registry/ids.ts';
+import { catalogue, library } from '#worlds/registry/library.ts';
 import { to } from '../state/route.ts';
-import { getVendorKeys } from '../vendors/lookup.ts';
-import { failureTextsByWorld } from '../worlds/registry/failureTexts.ts';
-import { getForWorld } from '../worlds/registry/ids.ts';
-import { catalogue, library } from '../worlds/registry/library.ts';
 
 /* The pages of Troubleshoot. Evaluated at build time, so that they need no world. */
 

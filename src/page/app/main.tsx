@@ -7,13 +7,13 @@ import '../ui/tokens.css';
 import '../ui/base.css';
 import { type ReactNode, StrictMode, useEffect } from 'react';
 import { createRoot } from 'react-dom/client';
+import { beginWork, reportPendingWork } from '#common/utils/pendingWork.ts';
 import { readFileTabOrigin } from '../state/fileTabOrigin.ts';
 import { restoreHistoryEntry } from '../state/historyEntries.ts';
 import { hideSecretFragment } from '../state/secretFragment.ts';
 import { lazyComponent, trackPageUse } from '../ui/index.ts';
 import { reloadPage } from '../ui/reloadPage.ts';
 import { watchForTranslation } from '../ui/translation.ts';
-import { beginWork, reportPendingWork } from '../utils/pendingWork.ts';
 import { App } from './App.tsx';
 
 // Only embeds need it.

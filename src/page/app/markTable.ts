@@ -1,5 +1,5 @@
-import type { Mark } from '../scene/scene.ts';
-import { round1 } from '../utils/math.ts';
+import { round1 } from '#common/utils/math.ts';
+import type { Mark } from '#engine/scene/scene.ts';
 
 /** An index into the deduplicated table of marks. */
 export type MarkId = number;

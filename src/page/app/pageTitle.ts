@@ -1,6 +1,6 @@
+import { TOURS } from '#worlds/registry/tours.ts';
+import { workshops } from '#worlds/registry/workshops/workshops.prepared.ts';
 import type { Route } from '../state/route.ts';
-import { TOURS } from '../worlds/registry/tours.ts';
-import { workshops } from '../worlds/registry/workshops/workshops.prepared.ts';
 
 /** A page that has to load its subject first calls `usePageTitle` instead. */
 function findOwnName(route: Route): string | undefined {

@@ -1,7 +1,7 @@
+import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
+import { workshops } from '#worlds/registry/workshops/workshops.prepared.ts';
 import { splitFragment, to } from '../state/route.ts';
 import { findPlaceInPlan } from '../state/workshopProgress.ts';
-import { PLAYGROUNDS } from '../worlds/registry/playgrounds.ts';
-import { workshops } from '../worlds/registry/workshops/workshops.prepared.ts';
 
 /** The real address of one that people guess from the header's labels. Undefined for any other address. */
 export function resolveAlias(fragment: string): string | undefined {

@@ -1,5 +1,5 @@
-import { fnv1a } from '../simulation/scenarios/blob.ts';
-import type { Scenario } from '../simulation/scenarios/types.ts';
+import { fnv1a } from '#engine/simulation/scenarios/blob.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { getAnswerKey } from './answerKeys.ts';
 import { getLoadedPreset } from './catalogues.ts';
 import { isRound } from './gameRound.ts';

@@ -1,4 +1,4 @@
-import { isObject } from '../utils/values.ts';
+import { isObject } from '#common/utils/values.ts';
 import { isString, readStored, tryWriteStored } from './storage.ts';
 
 /** When the user last worked on something, and whatever else *Continue* can't tell from the stored work itself. */

@@ -1,7 +1,7 @@
-import { UNTITLED } from '../simulation/scenarios/authorsText.ts';
-import type { Catalogue } from '../simulation/scenarios/catalogue.ts';
-import type { Scenario, World } from '../simulation/scenarios/types.ts';
-import { getWorldIdOfPreset } from '../worlds/registry/worldIndex.ts';
+import { UNTITLED } from '#engine/simulation/scenarios/authorsText.ts';
+import type { Catalogue } from '#engine/simulation/scenarios/catalogue.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import { getWorldIdOfPreset } from '#worlds/registry/worldIndex.ts';
 import { getWorldModule, worldModules } from './worldModules.ts';
 
 /* The player renders only after its world has loaded, so the synchronous getters always find that world. */

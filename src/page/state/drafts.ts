@@ -1,4 +1,4 @@
-import { isObject } from '../utils/values.ts';
+import { isObject } from '#common/utils/values.ts';
 import { splitDraftList } from './migrations/draftList.ts';
 import { listStoredKeys, readStored, tryWriteStored } from './storage.ts';
 

@@ -1,6 +1,6 @@
-import type { ServedFile } from '../grader/programs/servedFile.ts';
-import { isObject } from '../utils/values.ts';
-import { programList } from '../worlds/registry/workshops/programList.prepared.ts';
+import { isObject } from '#common/utils/values.ts';
+import type { ServedFile } from '#runs/grader/programs/servedFile.ts';
+import { programList } from '#worlds/registry/workshops/programList.prepared.ts';
 import { addPassedLevels, getProgramKey } from './programProgress.ts';
 import { reportWork } from './savedWork.ts';
 import { isString, readStored, writeStored } from './storage.ts';

@@ -1,7 +1,13 @@
 import { createStore } from 'zustand/vanilla';
-import type { PlanRequest, PlanResponse, RunRequest, RunResponse, ServedFile } from '../grader/programs/servedFile.ts';
-import { packageFile } from '../package/packageFile.prepared.ts';
-import { isObject } from '../utils/values.ts';
+import { packageFile } from '#common/package/packageFile.prepared.ts';
+import { isObject } from '#common/utils/values.ts';
+import type {
+  PlanRequest,
+  PlanResponse,
+  RunRequest,
+  RunResponse,
+  ServedFile,
+} from '#runs/grader/programs/servedFile.ts';
 import { type FileReport, parseFileReport, readFileReport, saveFileReport } from './fileReports.ts';
 import { readFileTabOrigin, saveFileTabOrigin } from './fileTabOrigin.ts';
 import { isString } from './storage.ts';

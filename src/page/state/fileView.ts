@@ -1,7 +1,7 @@
-import { isJsonObject } from '../simulation/scenarios/json.ts';
-import { type LinkView, readView } from '../simulation/scenarios/linkFormat.ts';
-import type { Checked, Json, World } from '../simulation/scenarios/types.ts';
-import { accept, refuse } from '../simulation/scenarios/validation.ts';
+import { isJsonObject } from '#engine/simulation/scenarios/json.ts';
+import { type LinkView, readView } from '#engine/simulation/scenarios/linkFormat.ts';
+import type { Checked, Json, World } from '#engine/simulation/scenarios/types.ts';
+import { accept, refuse } from '#engine/simulation/scenarios/validation.ts';
 
 /** These belong to the reader's page. */
 const APPEARANCE_KEYS = ['theme', 'ui'];

@@ -1,7 +1,7 @@
-import type { SessionState } from '../playback/types.ts';
-import type { Json } from '../simulation/kernel/types.ts';
-import type { Scenario } from '../simulation/scenarios/types.ts';
-import type { Params } from '../worlds/distribution/model/parameters.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { SessionState } from '#runs/playback/types.ts';
+import type { Params } from '#worlds/load-balancing/model/parameters.ts';
 
 /**
  * The scenario's parameters, with type-checked names for those that a round reads. The scenario may be of any world.

@@ -1,5 +1,5 @@
+import { isObject } from '#common/utils/values.ts';
 import { isReload } from '../ui/newVersion.ts';
-import { isObject } from '../utils/values.ts';
 import { readTabValue, writeTabValue } from './tabStorage.ts';
 
 /*

@@ -1,7 +1,7 @@
 import { create } from 'zustand';
-import type { LogReport } from '../log-parser/report/logReport.ts';
-import { isJsonObject } from '../simulation/scenarios/json.ts';
-import type { Scenario } from '../simulation/scenarios/types.ts';
+import { isJsonObject } from '#engine/simulation/scenarios/json.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { LogReport } from '#tools/log-parser/report/logReport.ts';
 
 /** What the page knows of a log beyond its scenario. It is kept in memory only, so that no link or file has it. */
 type RememberedLog = {

@@ -1,8 +1,8 @@
-import { sumBy } from '../utils/math.ts';
-import { getForWorld } from '../worlds/registry/ids.ts';
-import { PLAYGROUNDS } from '../worlds/registry/playgrounds.ts';
-import { TOUR_OF_WORLD } from '../worlds/registry/tours.ts';
-import { workshops } from '../worlds/registry/workshops/workshops.prepared.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { getForWorld } from '#worlds/registry/ids.ts';
+import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
+import { TOUR_OF_WORLD } from '#worlds/registry/tours.ts';
+import { workshops } from '#worlds/registry/workshops/workshops.prepared.ts';
 import { useFinishedTours } from './finishedTours.ts';
 import { to } from './route.ts';
 import { useSolvedDares } from './solvedDares.ts';

@@ -1,8 +1,8 @@
-import { type StageId, stageIds } from '../curriculum/lesson.ts';
-import { findUnknownLanguage, type Plan, parsePlan } from '../curriculum/plan.ts';
-import type { Problem } from '../simulation/scenarios/types.ts';
-import { describeValue, formatAlternatives } from '../simulation/scenarios/validation.ts';
-import { lessonDefaults } from '../worlds/registry/workshops/lessonDefaults.prepared.ts';
+import { type StageId, stageIds } from '#engine/curriculum/lesson.ts';
+import { findUnknownLanguage, type Plan, parsePlan } from '#engine/curriculum/plan.ts';
+import type { Problem } from '#engine/simulation/scenarios/types.ts';
+import { describeValue, formatAlternatives } from '#engine/simulation/scenarios/validation.ts';
+import { lessonDefaults } from '#worlds/registry/workshops/lessonDefaults.prepared.ts';
 
 export type OpenLesson = {
   readonly id: string;

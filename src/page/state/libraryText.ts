@@ -1,5 +1,5 @@
-import { sortedJson } from '../simulation/scenarios/json.ts';
-import type { Scenario } from '../simulation/scenarios/types.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { getLoadedPreset } from './catalogues.ts';
 
 export type TextField = 'title' | 'question' | 'answers' | 'watch' | 'stops';

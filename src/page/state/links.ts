@@ -1,8 +1,8 @@
-import type { Plan } from '../curriculum/plan.ts';
-import { MAX_BLOB_BYTES } from '../simulation/scenarios/blob.ts';
-import { type LinkView, MAX_LINK_LENGTH } from '../simulation/scenarios/linkFormat.ts';
-import { createLinkWriter, type LinkWriter } from '../simulation/scenarios/linkPacking.ts';
-import type { Scenario } from '../simulation/scenarios/types.ts';
+import type { Plan } from '#engine/curriculum/plan.ts';
+import { MAX_BLOB_BYTES } from '#engine/simulation/scenarios/blob.ts';
+import { type LinkView, MAX_LINK_LENGTH } from '#engine/simulation/scenarios/linkFormat.ts';
+import { createLinkWriter, type LinkWriter } from '#engine/simulation/scenarios/linkPacking.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { getCatalogue } from './catalogues.ts';
 import { longRuns } from './longRuns.ts';
 import { openLink } from './openLink.ts';

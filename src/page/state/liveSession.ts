@@ -1,9 +1,9 @@
 import { type ComponentType, createContext, type ReactNode, useContext } from 'react';
-import type { GradedTestCase } from '../grader/gradeVersion.ts';
-import type { StressTestProgress } from '../grader/messages.ts';
-import type { Poll, SubmittedProgram } from '../live-protocol/messages.ts';
-import type { Session } from '../playback/session.ts';
-import type { AnswerOption, Scenario } from '../simulation/scenarios/types.ts';
+import type { AnswerOption, Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { GradedTestCase } from '#runs/grader/gradeVersion.ts';
+import type { StressTestProgress } from '#runs/grader/messages.ts';
+import type { Poll, SubmittedProgram } from '#runs/live-protocol/messages.ts';
+import type { Session } from '#runs/playback/session.ts';
 
 type LiveSessionBase = {
   /** Connects a run to the live session and drives its playback. Returns a function that detaches it. */

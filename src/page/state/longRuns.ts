@@ -1,5 +1,5 @@
-import type { LinkView, OpenedLink } from '../simulation/scenarios/linkFormat.ts';
-import type { Scenario } from '../simulation/scenarios/types.ts';
+import type { LinkView, OpenedLink } from '#engine/simulation/scenarios/linkFormat.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { openAfresh } from './navigation.ts';
 
 type OpenHandler = (scenario: Scenario) => void;

@@ -1,6 +1,6 @@
-import type { Selection, SessionState } from '../playback/types.ts';
-import { parseAddress } from '../simulation/kernel/addresses.ts';
-import { withDisplayNamesCapitalised } from '../simulation/scenarios/names.ts';
+import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import { withDisplayNamesCapitalised } from '#engine/simulation/scenarios/names.ts';
+import type { Selection, SessionState } from '#runs/playback/types.ts';
 
 /** Returns a notice if a link selects a process that doesn't exist in the run. */
 export function getMissingSelectionNotice({ world, frame }: SessionState, selection: Selection): string | undefined {

@@ -1,5 +1,5 @@
-import { isPlaygroundId } from '../simulation/scenarios/playgroundPreset.ts';
-import { PLAYGROUNDS, type WorldTab } from '../worlds/registry/playgrounds.ts';
+import { isPlaygroundId } from '#engine/simulation/scenarios/playgroundPreset.ts';
+import { PLAYGROUNDS, type WorldTab } from '#worlds/registry/playgrounds.ts';
 import { getNextDetourState } from './lessonPosition.ts';
 import { parseRoute, to } from './route.ts';
 import { isString } from './storage.ts';

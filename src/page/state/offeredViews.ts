@@ -1,5 +1,5 @@
-import type { SessionState } from '../playback/types.ts';
-import type { StageView } from '../simulation/scenarios/stageView.ts';
+import type { StageView } from '#engine/simulation/scenarios/stageView.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 
 /** The chosen view, or the picture if that view can't show a comparison. */
 export const getShownView = ({ scenario, stageView }: Pick<SessionState, 'scenario' | 'stageView'>): StageView =>

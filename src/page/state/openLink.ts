@@ -1,5 +1,5 @@
-import { ENGINE_VERSION } from '../simulation/scenarios/engine.ts';
-import type { JsonObject } from '../simulation/scenarios/json.ts';
+import { ENGINE_VERSION } from '#engine/simulation/scenarios/engine.ts';
+import type { JsonObject } from '#engine/simulation/scenarios/json.ts';
 import {
   isPacked,
   isPlain,
@@ -9,14 +9,14 @@ import {
   refuseUnknownScenario,
   type SplitLink,
   splitLink,
-} from '../simulation/scenarios/linkFormat.ts';
-import { unpackLink } from '../simulation/scenarios/linkPacking.ts';
-import { openSplitLink } from '../simulation/scenarios/linkReading.ts';
-import { CARD_PANEL_ID, resolvePanelAlias } from '../simulation/scenarios/migrations/panels.ts';
-import type { Checked } from '../simulation/scenarios/types.ts';
-import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
-import { getWorldIdFromInput } from '../worlds/registry/inputWorld.ts';
-import { ALL_PRESET_IDS, resolveWorldId } from '../worlds/registry/resolveWorldId.ts';
+} from '#engine/simulation/scenarios/linkFormat.ts';
+import { unpackLink } from '#engine/simulation/scenarios/linkPacking.ts';
+import { openSplitLink } from '#engine/simulation/scenarios/linkReading.ts';
+import { CARD_PANEL_ID, resolvePanelAlias } from '#engine/simulation/scenarios/migrations/panels.ts';
+import type { Checked } from '#engine/simulation/scenarios/types.ts';
+import { accept, describeValue, formatAlternatives, refuse } from '#engine/simulation/scenarios/validation.ts';
+import { getWorldIdFromInput } from '#worlds/registry/inputWorld.ts';
+import { ALL_PRESET_IDS, resolveWorldId } from '#worlds/registry/resolveWorldId.ts';
 import { getLoadedWorld } from './catalogues.ts';
 import { LONG_RUN_KEY, longRuns } from './longRuns.ts';
 import { EDITOR_PANEL_ID, getPanelIds, PLAYGROUND_PANEL_ID } from './panelIds.ts';

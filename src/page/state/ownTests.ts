@@ -1,8 +1,8 @@
-import { sortedJson } from '../simulation/scenarios/json.ts';
-import type { Json } from '../simulation/scenarios/types.ts';
-import { isObject } from '../utils/values.ts';
-import type { FaultPlan } from '../worlds/shared/programs/faultPlan.ts';
-import type { Program } from '../worlds/shared/programs/program.ts';
+import { isObject } from '#common/utils/values.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import type { Json } from '#engine/simulation/scenarios/types.ts';
+import type { FaultPlan } from '#worlds/common/programs/faultPlan.ts';
+import type { Program } from '#worlds/common/programs/program.ts';
 import { getProgramKey } from './programProgress.ts';
 import { isString, readStored, writeStored } from './storage.ts';
 

@@ -1,5 +1,5 @@
-import type { Session } from '../playback/session.ts';
-import type { SessionState } from '../playback/types.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { deferUpdatesUntilPaint, flushDeferredUpdates, runOrDefer } from '../ui/deferredUpdates.ts';
 
 /*

@@ -1,4 +1,4 @@
-import type { World } from '../simulation/scenarios/types.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
 
 /** Panels that only some worlds have (`World.panels`). */
 const OPTIONAL_PANEL_IDS = ['log-grid'] as const;

@@ -1,6 +1,6 @@
 import { useLayoutEffect } from 'react';
 import { create } from 'zustand';
-import type { Poll } from '../live-protocol/messages.ts';
+import type { Poll } from '#runs/live-protocol/messages.ts';
 
 type ShownPoll = { readonly poll?: Poll | undefined; readonly tried?: readonly number[] | undefined };
 

@@ -1,6 +1,6 @@
 import { create } from 'zustand';
-import type { Plan } from '../curriculum/plan.ts';
-import type { Position } from '../curriculum/step.ts';
+import type { Plan } from '#engine/curriculum/plan.ts';
+import type { Position } from '#engine/curriculum/step.ts';
 
 /** A position with its lesson and stage. Outside a lesson, only `phase` is not empty. */
 export type LessonPlace = Position & {

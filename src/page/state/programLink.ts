@@ -1,15 +1,15 @@
-import { toProgramRule } from '../simulation/programs/protocol.ts';
-import { decodeBlob, encodeBlob, MAX_BLOB_BYTES } from '../simulation/scenarios/blob.ts';
-import { formatCardSubject } from '../simulation/scenarios/cardSubject.ts';
-import { ENGINE_VERSION } from '../simulation/scenarios/engine.ts';
-import { type JsonObject, sortedJson } from '../simulation/scenarios/json.ts';
-import { type LinkView, MAX_LINK_LENGTH, MS_PATTERN, readView } from '../simulation/scenarios/linkFormat.ts';
-import { checkScenario } from '../simulation/scenarios/schema.ts';
-import type { Checked, RecordedRule, Scenario, World } from '../simulation/scenarios/types.ts';
-import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
-import { createLevelScenario } from '../worlds/shared/programs/levelScenario.ts';
-import { type Level, listPlayableLevels, PLAN_LEVEL_ID, type Program } from '../worlds/shared/programs/program.ts';
-import { checkTape } from '../worlds/shared/programs/tapeSchema.ts';
+import { toProgramRule } from '#engine/simulation/programs/protocol.ts';
+import { decodeBlob, encodeBlob, MAX_BLOB_BYTES } from '#engine/simulation/scenarios/blob.ts';
+import { formatCardSubject } from '#engine/simulation/scenarios/cardSubject.ts';
+import { ENGINE_VERSION } from '#engine/simulation/scenarios/engine.ts';
+import { type JsonObject, sortedJson } from '#engine/simulation/scenarios/json.ts';
+import { type LinkView, MAX_LINK_LENGTH, MS_PATTERN, readView } from '#engine/simulation/scenarios/linkFormat.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import type { Checked, RecordedRule, Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import { accept, describeValue, formatAlternatives, refuse } from '#engine/simulation/scenarios/validation.ts';
+import { createLevelScenario } from '#worlds/common/programs/levelScenario.ts';
+import { type Level, listPlayableLevels, PLAN_LEVEL_ID, type Program } from '#worlds/common/programs/program.ts';
+import { checkTape } from '#worlds/common/programs/tapeSchema.ts';
 import { splitFragment, to } from './route.ts';
 
 /*

@@ -1,7 +1,7 @@
-import { withFileNames } from '../grader/programs/listing.ts';
-import type { ServedFile } from '../grader/programs/servedFile.ts';
-import type { SubmittedProgram } from '../live-protocol/messages.ts';
-import { joinLabel } from '../utils/text.ts';
+import { joinLabel } from '#common/utils/text.ts';
+import { withFileNames } from '#runs/grader/programs/listing.ts';
+import type { ServedFile } from '#runs/grader/programs/servedFile.ts';
+import type { SubmittedProgram } from '#runs/live-protocol/messages.ts';
 import { type FileReport, getCountedLevels, getLevelIds } from './fileReports.ts';
 
 type GradedCode = Omit<FileReport, 'name' | 'language'> &

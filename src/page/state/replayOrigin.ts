@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import type { JsonObject } from '../simulation/scenarios/json.ts';
+import type { JsonObject } from '#engine/simulation/scenarios/json.ts';
 
 type ReplayOrigin = {
   /** The finding on the configuration page whose replay was opened last. `finding` is that scenario's. */

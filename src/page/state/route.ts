@@ -1,6 +1,6 @@
-import { getPlanKeys, type Plan } from '../curriculum/plan.ts';
-import { findMovedPage } from '../simulation/scenarios/migrations/movedPages.ts';
-import { PLAYGROUNDS } from '../worlds/registry/playgrounds.ts';
+import { getPlanKeys, type Plan } from '#engine/curriculum/plan.ts';
+import { findMovedPage } from '#engine/simulation/scenarios/migrations/movedPages.ts';
+import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
 
 /** Routes are in the URL fragment, so that the site works from any folder of any static host. */
 export type Route =

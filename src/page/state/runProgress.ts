@@ -1,7 +1,7 @@
-import { isRunConditionMet, type ViewedRun } from '../playback/runCondition.ts';
-import type { SessionState } from '../playback/types.ts';
-import { msToMicros } from '../simulation/kernel/time.ts';
-import type { RunCondition, Scenario } from '../simulation/scenarios/types.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { RunCondition, Scenario } from '#engine/simulation/scenarios/types.ts';
+import { isRunConditionMet, type ViewedRun } from '#runs/playback/runCondition.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 
 /**
  * Whether playback has started. Until then, nothing on the page may give away the answer. A pending seek counts, so that

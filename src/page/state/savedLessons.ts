@@ -1,5 +1,5 @@
-import { type CustomLesson, checkLesson } from '../simulation/scenarios/customLesson.ts';
-import { isSameList, tryParseJson } from '../utils/values.ts';
+import { isSameList, tryParseJson } from '#common/utils/values.ts';
+import { type CustomLesson, checkLesson } from '#engine/simulation/scenarios/customLesson.ts';
 import { isOwnLessonKey } from './lessonPosition.ts';
 import { batchStorageChanges, isString, readStored, tryWriteStored, useIsUnsaved, writeStored } from './storage.ts';
 import { getDraft } from './texts/draft.ts';

@@ -1,10 +1,10 @@
-import { ENGINE_VERSION } from '../simulation/scenarios/engine.ts';
-import { isJsonObject, sortedJson } from '../simulation/scenarios/json.ts';
-import { checkScenario } from '../simulation/scenarios/schema.ts';
-import type { Json, Scenario } from '../simulation/scenarios/types.ts';
-import { accept, refuse } from '../simulation/scenarios/validation.ts';
-import { tryParseJson } from '../utils/values.ts';
-import { getWorldIdFromInput } from '../worlds/registry/inputWorld.ts';
+import { tryParseJson } from '#common/utils/values.ts';
+import { ENGINE_VERSION } from '#engine/simulation/scenarios/engine.ts';
+import { isJsonObject, sortedJson } from '#engine/simulation/scenarios/json.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import type { Json, Scenario } from '#engine/simulation/scenarios/types.ts';
+import { accept, refuse } from '#engine/simulation/scenarios/validation.ts';
+import { getWorldIdFromInput } from '#worlds/registry/inputWorld.ts';
 import { readFileView } from './fileView.ts';
 import type { OpenLinkResult } from './openLink.ts';
 import { SAVED_STORY_KEY } from './route.ts';

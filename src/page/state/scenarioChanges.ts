@@ -1,6 +1,6 @@
-import { hasOtherOutcome, isOfferedStep } from '../simulation/scenarios/baseline.ts';
-import type { Scenario } from '../simulation/scenarios/types.ts';
-import { IMPORTED_LOG_PRESET } from '../worlds/registry/worldIndex.ts';
+import { hasOtherOutcome, isOfferedStep } from '#engine/simulation/scenarios/baseline.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { IMPORTED_LOG_PRESET } from '#worlds/registry/worldIndex.ts';
 import { getLoadedPreset, getLoadedWorld } from './catalogues.ts';
 
 /**

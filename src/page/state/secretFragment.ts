@@ -1,4 +1,4 @@
-import { findSecretFragment } from '../utils/trainerLink.ts';
+import { findSecretFragment } from '#common/utils/trainerLink.ts';
 
 /** The route of a trainer's link that has reached a server without a live session. */
 export const HIDDEN_SECRET_PATH = '/trainer-link';

@@ -1,6 +1,6 @@
-import type { CloudService } from '../curriculum/reference/cloud.ts';
-import { SERVICE_FACTS, type ServiceId } from '../curriculum/reference/services.ts';
-import { ENGINE_VERSION } from '../simulation/scenarios/engine.ts';
+import type { CloudService } from '#engine/curriculum/reference/cloud.ts';
+import { SERVICE_FACTS, type ServiceId } from '#engine/curriculum/reference/services.ts';
+import { ENGINE_VERSION } from '#engine/simulation/scenarios/engine.ts';
 import { to } from './route.ts';
 
 export const SERVICE_IDS = Object.keys(SERVICE_FACTS) as readonly ServiceId[];

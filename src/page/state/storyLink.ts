@@ -1,9 +1,9 @@
-import { canBePlayground } from '../playback/playground.ts';
-import { microsToMs } from '../simulation/kernel/time.ts';
-import type { LinkView } from '../simulation/scenarios/linkFormat.ts';
-import { isPlaygroundPreset } from '../simulation/scenarios/playgroundPreset.ts';
-import type { Scenario } from '../simulation/scenarios/types.ts';
-import { toStoryRequest } from '../stories/storyRequest.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import type { LinkView } from '#engine/simulation/scenarios/linkFormat.ts';
+import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { canBePlayground } from '#runs/playback/playground.ts';
+import { toStoryRequest } from '#runs/stories/storyRequest.ts';
 import { PLAYGROUND_PANEL_ID } from './panelIds.ts';
 import { toStoryLink } from './route.ts';
 

@@ -1,4 +1,4 @@
-import { isObject } from '../utils/values.ts';
+import { isObject } from '#common/utils/values.ts';
 import { isString, readStored, tryWriteStored } from './storage.ts';
 
 /* How far this browser has come in each tour. */

@@ -1,9 +1,9 @@
-import type { EditableScenario } from '../playback/editableScenario.ts';
-import type { Session, UndoHistory } from '../playback/session.ts';
-import type { UndoStep } from '../playback/undoStack.ts';
-import { isSameScenario } from '../simulation/scenarios/scenario.ts';
-import { checkChange } from '../simulation/scenarios/scriptValidation.ts';
-import type { Scenario, World } from '../simulation/scenarios/types.ts';
+import { isSameScenario } from '#engine/simulation/scenarios/scenario.ts';
+import { checkChange } from '#engine/simulation/scenarios/scriptValidation.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import type { EditableScenario } from '#runs/playback/editableScenario.ts';
+import type { Session, UndoHistory } from '#runs/playback/session.ts';
+import type { UndoStep } from '#runs/playback/undoStack.ts';
 import { migrateScenario, migrateUndoStep } from './migrations/undoHistory.ts';
 import { writeTabValue } from './tabStorage.ts';
 

@@ -1,9 +1,9 @@
-import type { Session } from '../playback/session.ts';
-import type { SessionState } from '../playback/types.ts';
-import { microsToMs } from '../simulation/kernel/time.ts';
-import type { LinkView } from '../simulation/scenarios/linkFormat.ts';
-import { isPlaygroundPreset } from '../simulation/scenarios/playgroundPreset.ts';
-import type { Scenario } from '../simulation/scenarios/types.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import type { LinkView } from '#engine/simulation/scenarios/linkFormat.ts';
+import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { runOrDefer } from '../ui/deferredUpdates.ts';
 import { createRunKey, saveDraft } from './drafts.ts';
 import {

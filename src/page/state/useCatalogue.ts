@@ -1,8 +1,8 @@
 import { useEffect, useReducer } from 'react';
-import type { Catalogue } from '../simulation/scenarios/catalogue.ts';
-import type { Scenario } from '../simulation/scenarios/types.ts';
+import type { Catalogue } from '#engine/simulation/scenarios/catalogue.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { getWorldIdOfPreset } from '#worlds/registry/worldIndex.ts';
 import { retryWithBackoff } from '../ui/retryWithBackoff.ts';
-import { getWorldIdOfPreset } from '../worlds/registry/worldIndex.ts';
 import { worldModules } from './worldModules.ts';
 
 /** Loads a world with its library in the background. Undefined until it has loaded. */

@@ -1,10 +1,10 @@
-import { dependsOnTriedMove } from '../forks/counterfactual/fixChange.ts';
-import type { SessionState } from '../playback/types.ts';
-import { microsToMs } from '../simulation/kernel/time.ts';
-import { isAddress } from '../simulation/scenarios/addresses.ts';
-import type { LinkView } from '../simulation/scenarios/linkFormat.ts';
-import { isPlaygroundPreset } from '../simulation/scenarios/playgroundPreset.ts';
-import type { Scenario } from '../simulation/scenarios/types.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import { isAddress } from '#engine/simulation/scenarios/addresses.ts';
+import type { LinkView } from '#engine/simulation/scenarios/linkFormat.ts';
+import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { dependsOnTriedMove } from '#runs/forks/counterfactual/fixChange.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { getShownView } from './offeredViews.ts';
 import { PLAYGROUND_PANEL_ID } from './panelIds.ts';
 import { usePositionStore } from './positionStore.ts';

@@ -1,6 +1,6 @@
-import { PLAN_LENGTHS, type Plan, type PlanLength } from '../curriculum/plan.ts';
-import { shortPlans } from '../worlds/registry/workshops/shortPlans.prepared.ts';
-import { workshops } from '../worlds/registry/workshops/workshops.prepared.ts';
+import { PLAN_LENGTHS, type Plan, type PlanLength } from '#engine/curriculum/plan.ts';
+import { shortPlans } from '#worlds/registry/workshops/shortPlans.prepared.ts';
+import { workshops } from '#worlds/registry/workshops/workshops.prepared.ts';
 import { to } from './route.ts';
 
 /* The standard plans have addresses that people can type: `#/workshop/3/45`, and `#/workshop/3/45/csharp`. */

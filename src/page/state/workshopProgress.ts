@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
-import { type StageId, stageIds } from '../curriculum/lesson.ts';
-import type { Plan } from '../curriculum/plan.ts';
-import { isObject } from '../utils/values.ts';
-import { workshops as allWorkshops, type Workshop } from '../worlds/registry/workshops/workshops.prepared.ts';
+import { isObject } from '#common/utils/values.ts';
+import { type StageId, stageIds } from '#engine/curriculum/lesson.ts';
+import type { Plan } from '#engine/curriculum/plan.ts';
+import { workshops as allWorkshops, type Workshop } from '#worlds/registry/workshops/workshops.prepared.ts';
 import { getResumeStep, inferPlace } from './migrations/workshopPlace.ts';
 import { to } from './route.ts';
 import { isString, readStored, useStored, writeStored } from './storage.ts';

@@ -1,12 +1,12 @@
-import { selectPlayground } from '../playback/selectPlayground.ts';
-import type { SceneDescription } from '../scene/sceneDescription.ts';
-import type { LaneWorld } from '../scene/spaceTime/laneWorld.ts';
-import type { Catalogue } from '../simulation/scenarios/catalogue.ts';
-import type { Scenario } from '../simulation/scenarios/types.ts';
+import type { SceneDescription } from '#engine/scene/sceneDescription.ts';
+import type { LaneWorld } from '#engine/scene/spaceTime/laneWorld.ts';
+import type { Catalogue } from '#engine/simulation/scenarios/catalogue.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { selectPlayground } from '#runs/playback/selectPlayground.ts';
+import type { Playground, PlaygroundBase } from '#worlds/common/picture/playground.ts';
+import { getLoaders } from '#worlds/registry/loaders.ts';
+import { worldIndex } from '#worlds/registry/worldIndex.ts';
 import { type LazyModule, lazyModule } from '../ui/index.ts';
-import { getLoaders } from '../worlds/registry/loaders.ts';
-import { worldIndex } from '../worlds/registry/worldIndex.ts';
-import type { Playground, PlaygroundBase } from '../worlds/shared/picture/playground.ts';
 
 /** A world with its library, how it is drawn, and its playgrounds. */
 type LoadedWorld = {

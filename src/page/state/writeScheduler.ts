@@ -1,4 +1,4 @@
-import { createWorkFlag } from '../utils/pendingWork.ts';
+import { createWorkFlag } from '#common/utils/pendingWork.ts';
 
 /*
  * Decides when the session is written to the browser's history. Safari throws after 100 history updates in 10 s, and

@@ -1,6 +1,6 @@
 import { useId, useState } from 'react';
-import { formatExactMs, formatMs } from '../format/duration.ts';
-import { parseDurationMs } from '../format/parseDuration.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { parseDurationMs } from '#common/format/parseDuration.ts';
 import { cx } from './cx.ts';
 import { parseNumber, snap } from './decimals.ts';
 import styles from './NumberField.module.css';

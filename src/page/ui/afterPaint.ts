@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState } from 'react';
-import { beginWork } from '../utils/pendingWork.ts';
+import { beginWork } from '#common/utils/pendingWork.ts';
 
 /** Calls `run` after the next paint, or immediately if the page isn't visible. Returns a cancel function. */
 export function afterPaint(run: () => void): () => void {

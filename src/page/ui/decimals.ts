@@ -1,4 +1,4 @@
-import { clamp } from '../utils/math.ts';
+import { clamp } from '#common/utils/math.ts';
 
 /** The number of decimal places: 0.05 → 2, 1 → 0. */
 function countDecimals(step: number): number {

@@ -1,6 +1,6 @@
-export { formatTime } from '../format/clock.ts';
-export { formatDuration } from '../format/duration.ts';
-export { formatCounted, formatNumber, formatShare } from '../format/format.ts';
+export { formatTime } from '#common/format/clock.ts';
+export { formatDuration } from '#common/format/duration.ts';
+export { formatCounted, formatNumber, formatShare } from '#common/format/format.ts';
 export { Button, LinkButton } from './Button.tsx';
 export { Checkbox } from './Checkbox.tsx';
 

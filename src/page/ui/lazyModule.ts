@@ -1,4 +1,4 @@
-import { trackWork } from '../utils/pendingWork.ts';
+import { trackWork } from '#common/utils/pendingWork.ts';
 import { checkForNewVersion, NewVersionError, waitWhileUpdating } from './newVersion.ts';
 
 /** Code or data behind a dynamic import. */

@@ -1,4 +1,4 @@
-import { trackWork } from '../utils/pendingWork.ts';
+import { trackWork } from '#common/utils/pendingWork.ts';
 import { sleep } from './sleep.ts';
 
 /** A page that is still here after this long has had its reload cancelled. */

@@ -1,4 +1,4 @@
-import { beginWork } from '../utils/pendingWork.ts';
+import { beginWork } from '#common/utils/pendingWork.ts';
 import { runOrDefer } from './deferredUpdates.ts';
 
 /** Runs a generator in slices, between which the page can draw. The first slice is deferred too. Returns a function that cancels it. */

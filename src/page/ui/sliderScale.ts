@@ -1,4 +1,4 @@
-import { clamp } from '../utils/math.ts';
+import { clamp } from '#common/utils/math.ts';
 import { snap } from './decimals.ts';
 
 /** The track's resolution, regardless of the value range. */

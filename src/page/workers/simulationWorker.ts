@@ -6,10 +6,10 @@ import { WORKER_LOAD_FAILURE } from '../ui/workerClient.ts';
  */
 
 const HANDLERS = {
-  analysis: () => import('../analysis/browserWorker.ts'),
-  story: () => import('../stories/browserWorker.ts'),
-  versions: () => import('../grader/browserWorker.ts'),
-  code: () => import('../grader/codeWorker.ts'),
+  analysis: () => import('#runs/analysis/browserWorker.ts'),
+  story: () => import('#runs/stories/browserWorker.ts'),
+  versions: () => import('#runs/grader/browserWorker.ts'),
+  code: () => import('#runs/grader/codeWorker.ts'),
 };
 
 export type WorkerName = keyof typeof HANDLERS;
@@ -17,7 +17,7 @@ export type WorkerName = keyof typeof HANDLERS;
 async function loadHandler(name: WorkerName) {
   try {
     // Each handler imports the worlds. Requesting them now saves a round trip.
-    const [handler] = await Promise.all([HANDLERS[name](), import('../worlds/registry/worlds.ts')]);
+    const [handler] = await Promise.all([HANDLERS[name](), import('#worlds/registry/worlds.ts')]);
     return handler;
   } catch {
     self.postMessage(WORKER_LOAD_FAILURE);

@@ -1,4 +1,4 @@
-import { getWorld } from '../worlds/registry/worlds.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { createWorkerHandler } from './worker.ts';
 
 /** Handles the messages of the analysis Web Worker. */

@@ -1,10 +1,10 @@
-import { formatDuration } from '../format/duration.ts';
-import { formatCounted } from '../format/format.ts';
-import type { FaultMix } from '../simulation/scenarios/faultMix.ts';
-import { formatCommand } from '../simulation/scenarios/formatCommand.ts';
-import { formatParameterValue } from '../simulation/scenarios/formatParameter.ts';
-import type { World } from '../simulation/scenarios/types.ts';
-import { formatList, uncapitalize } from '../utils/text.ts';
+import { formatDuration } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { formatList, uncapitalize } from '#common/utils/text.ts';
+import type { FaultMix } from '#engine/simulation/scenarios/faultMix.ts';
+import { formatCommand } from '#engine/simulation/scenarios/formatCommand.ts';
+import { formatParameterValue } from '#engine/simulation/scenarios/formatParameter.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
 import { FAULT_KIND_LABELS } from './randomFaults.ts';
 import { groupWithRecoveries, type ShrinkResult } from './shrink.ts';
 

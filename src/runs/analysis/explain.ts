@@ -1,16 +1,22 @@
-import type { Diagnosis } from '../narration/fix.ts';
-import { answerMeter, withCaseBackground } from '../narration/meterAnswer.ts';
-import { RunHistory } from '../narration/runHistory.ts';
-import { type Answer, answerFromTrace, type Question, type TraceAnswer, type WhySubject } from '../narration/why.ts';
-import { microsToMs } from '../simulation/kernel/time.ts';
-import type { LogText } from '../simulation/log-evidence/describeLog.ts';
-import { findJobEvidence } from '../simulation/log-evidence/errorGroup.ts';
-import { getLogFindings } from '../simulation/log-evidence/finding.ts';
-import { getSideScenario } from '../simulation/scenarios/compare.ts';
-import type { Harm } from '../simulation/scenarios/harm.ts';
-import { hasService } from '../simulation/scenarios/services.ts';
-import type { Scenario, SideName, World } from '../simulation/scenarios/types.ts';
-import { findExplanations, getExplanations } from '../worlds/registry/explanations.ts';
+import type { Diagnosis } from '#engine/narration/fix.ts';
+import { answerMeter, withCaseBackground } from '#engine/narration/meterAnswer.ts';
+import { RunHistory } from '#engine/narration/runHistory.ts';
+import {
+  type Answer,
+  answerFromTrace,
+  type Question,
+  type TraceAnswer,
+  type WhySubject,
+} from '#engine/narration/why.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import type { LogText } from '#engine/simulation/log-evidence/describeLog.ts';
+import { findJobEvidence } from '#engine/simulation/log-evidence/errorGroup.ts';
+import { getLogFindings } from '#engine/simulation/log-evidence/finding.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import type { Harm } from '#engine/simulation/scenarios/harm.ts';
+import { hasService } from '#engine/simulation/scenarios/services.ts';
+import type { Scenario, SideName, World } from '#engine/simulation/scenarios/types.ts';
+import { findExplanations, getExplanations } from '#worlds/registry/explanations.ts';
 import { findActionNow } from './fixes/actionFixes.ts';
 import { getAvailableActions } from './fixes/actions.ts';
 import { type DiagnosisQuery, diagnoseHarm, diagnoseRun } from './fixes/diagnose.ts';

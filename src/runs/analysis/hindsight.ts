@@ -1,8 +1,8 @@
-import type { Answer, Question } from '../narration/why.ts';
-import { microsToMs } from '../simulation/kernel/time.ts';
-import { getLogFindings } from '../simulation/log-evidence/finding.ts';
-import { hasService } from '../simulation/scenarios/services.ts';
-import type { Scenario, World } from '../simulation/scenarios/types.ts';
+import type { Answer, Question } from '#engine/narration/why.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import { getLogFindings } from '#engine/simulation/log-evidence/finding.ts';
+import { hasService } from '#engine/simulation/scenarios/services.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
 import { explain, findAskedHarm } from './explain.ts';
 import { findPastActions } from './fixes/actionFixes.ts';
 import { toBaseRun, toUntried } from './fixes/findFixes.ts';

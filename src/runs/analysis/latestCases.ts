@@ -1,9 +1,9 @@
-import { getHarmFloor } from '../failures/harmFloor.ts';
-import type { RunHistory } from '../narration/runHistory.ts';
-import type { Micros } from '../simulation/kernel/types.ts';
-import { type Harm, SEVERITY } from '../simulation/scenarios/harm.ts';
-import { findExplanations } from '../worlds/registry/explanations.ts';
-import { getHarmRules } from '../worlds/registry/harms.ts';
+import { getHarmFloor } from '#engine/failures/harmFloor.ts';
+import type { RunHistory } from '#engine/narration/runHistory.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { type Harm, SEVERITY } from '#engine/simulation/scenarios/harm.ts';
+import { findExplanations } from '#worlds/registry/explanations.ts';
+import { getHarmRules } from '#worlds/registry/harms.ts';
 import { getJobSpans } from './fixes/questions.ts';
 import { getAmount, getHarms, type HarmCase, type RunSummary } from './fixes/summary.ts';
 

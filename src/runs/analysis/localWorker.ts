@@ -1,4 +1,4 @@
-import type { World } from '../simulation/scenarios/types.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
 import type { AnalysisWorker } from './pool.ts';
 import { type AnalysisRequest, type AnalysisResponse, createWorkerHandler } from './worker.ts';
 

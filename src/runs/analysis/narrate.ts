@@ -1,15 +1,15 @@
-import type { CaptionCandidate } from '../narration/captionRule.ts';
-import { collectCandidates } from '../narration/collectCandidates.ts';
-import { mergeSides, toDifferenceCandidate } from '../narration/comparison.ts';
-import { scheduleCaptions } from '../narration/scheduleCaptions.ts';
-import type { Narration, NarrationOptions } from '../narration/types.ts';
-import { EventLimitError } from '../simulation/kernel/simulation.ts';
-import { microsToMs } from '../simulation/kernel/time.ts';
-import { getSideScenario, SIDES } from '../simulation/scenarios/compare.ts';
-import { MAX_CAPTIONED_EVENTS } from '../simulation/scenarios/eventLimit.ts';
-import { getJobNoun, withDisplayNames } from '../simulation/scenarios/names.ts';
-import type { Scenario, SideName, World } from '../simulation/scenarios/types.ts';
-import { findExplanations } from '../worlds/registry/explanations.ts';
+import type { CaptionCandidate } from '#engine/narration/captionRule.ts';
+import { collectCandidates } from '#engine/narration/collectCandidates.ts';
+import { mergeSides, toDifferenceCandidate } from '#engine/narration/comparison.ts';
+import { scheduleCaptions } from '#engine/narration/scheduleCaptions.ts';
+import type { Narration, NarrationOptions } from '#engine/narration/types.ts';
+import { EventLimitError } from '#engine/simulation/kernel/simulation.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import { getSideScenario, SIDES } from '#engine/simulation/scenarios/compare.ts';
+import { MAX_CAPTIONED_EVENTS } from '#engine/simulation/scenarios/eventLimit.ts';
+import { getJobNoun, withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import type { Scenario, SideName, World } from '#engine/simulation/scenarios/types.ts';
+import { findExplanations } from '#worlds/registry/explanations.ts';
 import { recordRunCached } from './recordRunCached.ts';
 import { startRun } from './run.ts';
 

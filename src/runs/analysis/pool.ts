@@ -1,4 +1,4 @@
-import { EventLimitError } from '../simulation/kernel/simulation.ts';
+import { EventLimitError } from '#engine/simulation/kernel/simulation.ts';
 import { MemoryLimitError } from './runObserver.ts';
 import type { SweepLine, SweepPlan } from './sweep.ts';
 import type { AnalysisRequest, AnalysisResponse } from './worker.ts';

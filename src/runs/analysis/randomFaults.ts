@@ -1,12 +1,12 @@
-import { parseAddress } from '../simulation/kernel/addresses.ts';
-import { draw } from '../simulation/kernel/random.ts';
-import type { Address, Command } from '../simulation/kernel/types.ts';
-import { getCommands } from '../simulation/scenarios/commands.ts';
-import { FAULT_KINDS, type FaultKind, type FaultMix } from '../simulation/scenarios/faultMix.ts';
-import { faultTimes } from '../simulation/scenarios/faultTimes.ts';
-import { createRecovery } from '../simulation/scenarios/recoveries.ts';
-import type { Scenario, ScenarioEntry, World } from '../simulation/scenarios/types.ts';
-import { clamp } from '../utils/math.ts';
+import { clamp } from '#common/utils/math.ts';
+import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import { draw } from '#engine/simulation/kernel/random.ts';
+import type { Address, Command } from '#engine/simulation/kernel/types.ts';
+import { getCommands } from '#engine/simulation/scenarios/commands.ts';
+import { FAULT_KINDS, type FaultKind, type FaultMix } from '#engine/simulation/scenarios/faultMix.ts';
+import { faultTimes } from '#engine/simulation/scenarios/faultTimes.ts';
+import { createRecovery } from '#engine/simulation/scenarios/recoveries.ts';
+import type { Scenario, ScenarioEntry, World } from '#engine/simulation/scenarios/types.ts';
 
 export const FAULT_KIND_LABELS: { readonly [kind in FaultKind]: string } = {
   crash: 'crashes',

@@ -1,10 +1,10 @@
-import type { RecordedRun } from '../narration/runHistory.ts';
-import { describeCheckers } from '../simulation/invariants/checker.ts';
-import type { Simulation } from '../simulation/kernel/simulation.ts';
-import { msToMicros } from '../simulation/kernel/time.ts';
-import type { Address, Decider, Micros, TraceEntry } from '../simulation/kernel/types.ts';
-import { MAX_ANALYSED_EVENTS } from '../simulation/scenarios/eventLimit.ts';
-import type { Scenario, World } from '../simulation/scenarios/types.ts';
+import type { RecordedRun } from '#engine/narration/runHistory.ts';
+import { describeCheckers } from '#engine/simulation/invariants/checker.ts';
+import type { Simulation } from '#engine/simulation/kernel/simulation.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address, Decider, Micros, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { MAX_ANALYSED_EVENTS } from '#engine/simulation/scenarios/eventLimit.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
 import { getBands, startRun } from './run.ts';
 
 /** A lost job in the `noJobLost` checker's state. Worlds that use `jobId` don't record `by`. */

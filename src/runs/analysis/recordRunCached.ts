@@ -1,5 +1,5 @@
-import type { RecordedRun } from '../narration/runHistory.ts';
-import type { Scenario, World } from '../simulation/scenarios/types.ts';
+import type { RecordedRun } from '#engine/narration/runHistory.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
 import { recordRun } from './record.ts';
 
 /** Enough for both sides of a comparison. More would use too much memory on a phone. */

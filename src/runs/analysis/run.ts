@@ -1,14 +1,19 @@
-import type { Verdict } from '../simulation/invariants/checker.ts';
-import { createSimulation, type Simulation } from '../simulation/kernel/simulation.ts';
-import { microsToMs, msToMicros } from '../simulation/kernel/time.ts';
-import type { Decider, TraceEntry, WorldView } from '../simulation/kernel/types.ts';
-import type { Band, MetricValue } from '../simulation/metrics/metric.ts';
-import { MAX_EVENTS } from '../simulation/scenarios/eventLimit.ts';
-import { getRecordedDecider } from '../simulation/scenarios/recordedRule.ts';
-import type { FinalProcess, InvariantResult, MetricResults, RunResult } from '../simulation/scenarios/runResult.ts';
-import { toKernelScript } from '../simulation/scenarios/scenario.ts';
-import type { Scenario, World } from '../simulation/scenarios/types.ts';
-import type { MetricId } from '../worlds/registry/metricIds.ts';
+import type { Verdict } from '#engine/simulation/invariants/checker.ts';
+import { createSimulation, type Simulation } from '#engine/simulation/kernel/simulation.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Decider, TraceEntry, WorldView } from '#engine/simulation/kernel/types.ts';
+import type { Band, MetricValue } from '#engine/simulation/metrics/metric.ts';
+import { MAX_EVENTS } from '#engine/simulation/scenarios/eventLimit.ts';
+import { getRecordedDecider } from '#engine/simulation/scenarios/recordedRule.ts';
+import type {
+  FinalProcess,
+  InvariantResult,
+  MetricResults,
+  RunResult,
+} from '#engine/simulation/scenarios/runResult.ts';
+import { toKernelScript } from '#engine/simulation/scenarios/scenario.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import type { MetricId } from '#worlds/registry/metricIds.ts';
 import { reportProgressOf } from './runObserver.ts';
 
 export type RunOptions = {

@@ -1,6 +1,6 @@
-import type { Simulation } from '../simulation/kernel/simulation.ts';
-import type { Micros } from '../simulation/kernel/types.ts';
-import type { Scenario } from '../simulation/scenarios/types.ts';
+import type { Simulation } from '#engine/simulation/kernel/simulation.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 
 /** Is called again and again while a run plays. It may end the whole command by throwing, but never changes a run. */
 export type RunObserver = (simulation: Pick<Simulation, 'nowMicros' | 'eventCount'>, scenario: Scenario) => void;

@@ -1,5 +1,5 @@
-import type { FaultMix } from '../simulation/scenarios/faultMix.ts';
-import type { Scenario, World } from '../simulation/scenarios/types.ts';
+import type { FaultMix } from '#engine/simulation/scenarios/faultMix.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
 import { describeShrinkResult } from './descriptions.ts';
 import { addRandomFaults } from './randomFaults.ts';
 import { type ShrinkOptions, type ShrinkResult, shrink } from './shrink.ts';

@@ -1,9 +1,9 @@
-import type { Parameters } from '../simulation/kernel/types.ts';
-import { getCommands } from '../simulation/scenarios/commands.ts';
-import { sortedJson } from '../simulation/scenarios/json.ts';
-import { getDefaultParameters } from '../simulation/scenarios/parameters.ts';
-import { getFaultEnd, isRecoveryOf } from '../simulation/scenarios/recoveries.ts';
-import type { Scenario, ScenarioEntry, World } from '../simulation/scenarios/types.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import { getCommands } from '#engine/simulation/scenarios/commands.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import { getFaultEnd, isRecoveryOf } from '#engine/simulation/scenarios/recoveries.ts';
+import type { Scenario, ScenarioEntry, World } from '#engine/simulation/scenarios/types.ts';
 import { deltaDebug } from './deltaDebug.ts';
 import { findViolation, type InvariantViolation } from './violations.ts';
 

@@ -1,12 +1,12 @@
-import { msToMicros } from '../simulation/kernel/time.ts';
-import type { Json, Parameters } from '../simulation/kernel/types.ts';
-import type { Catalogue } from '../simulation/scenarios/catalogue.ts';
-import { getSideScenario, withParameter } from '../simulation/scenarios/compare.ts';
-import type { InvariantResult, MetricResults } from '../simulation/scenarios/runResult.ts';
-import { recheckScenario } from '../simulation/scenarios/schema.ts';
-import type { Checked, Scenario, World } from '../simulation/scenarios/types.ts';
-import { accept, refuse } from '../simulation/scenarios/validation.ts';
-import type { MetricId } from '../worlds/registry/metricIds.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Json, Parameters } from '#engine/simulation/kernel/types.ts';
+import type { Catalogue } from '#engine/simulation/scenarios/catalogue.ts';
+import { getSideScenario, withParameter } from '#engine/simulation/scenarios/compare.ts';
+import type { InvariantResult, MetricResults } from '#engine/simulation/scenarios/runResult.ts';
+import { recheckScenario } from '#engine/simulation/scenarios/schema.ts';
+import type { Checked, Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import { accept, refuse } from '#engine/simulation/scenarios/validation.ts';
+import type { MetricId } from '#worlds/registry/metricIds.ts';
 import { getRunOutcome, startRun } from './run.ts';
 
 const MAX_RUNS = 1_000_000;

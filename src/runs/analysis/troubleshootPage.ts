@@ -1,9 +1,9 @@
-import type { NamedFailure } from '../narration/fix.ts';
-import { RunHistory } from '../narration/runHistory.ts';
-import type { WhySubject } from '../narration/why.ts';
-import { microsToMs } from '../simulation/kernel/time.ts';
-import type { Micros } from '../simulation/kernel/types.ts';
-import type { Scenario, World } from '../simulation/scenarios/types.ts';
+import type { NamedFailure } from '#engine/narration/fix.ts';
+import { RunHistory } from '#engine/narration/runHistory.ts';
+import type { WhySubject } from '#engine/narration/why.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
 import { describeFailure } from './fixes/diagnose.ts';
 import { detect } from './fixes/matches.ts';
 import { findFocusedTarget } from './fixes/questions.ts';

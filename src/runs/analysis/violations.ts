@@ -1,11 +1,11 @@
-import type { Checker } from '../simulation/invariants/checker.ts';
-import { createSimulation, type Simulation } from '../simulation/kernel/simulation.ts';
-import { microsToMs, msToMicros } from '../simulation/kernel/time.ts';
-import type { Micros } from '../simulation/kernel/types.ts';
-import { MAX_ANALYSED_EVENTS } from '../simulation/scenarios/eventLimit.ts';
-import { getRecordedDecider } from '../simulation/scenarios/recordedRule.ts';
-import { toKernelScript } from '../simulation/scenarios/scenario.ts';
-import type { Scenario, World } from '../simulation/scenarios/types.ts';
+import type { Checker } from '#engine/simulation/invariants/checker.ts';
+import { createSimulation, type Simulation } from '#engine/simulation/kernel/simulation.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { MAX_ANALYSED_EVENTS } from '#engine/simulation/scenarios/eventLimit.ts';
+import { getRecordedDecider } from '#engine/simulation/scenarios/recordedRule.ts';
+import { toKernelScript } from '#engine/simulation/scenarios/scenario.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
 import { reportProgressOf } from './runObserver.ts';
 
 /** Which invariant was violated (`promise` is its id), when and why. */

@@ -1,15 +1,15 @@
+import type { Simulation } from '#engine/simulation/kernel/simulation.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Fold, Micros, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { MAX_TRIAL_EVENTS } from '#engine/simulation/scenarios/eventLimit.ts';
+import { findFirstScriptDifference } from '#engine/simulation/scenarios/runDifference.ts';
+import { toKernelScript } from '#engine/simulation/scenarios/scenario.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import type { PlaygroundRun } from '../forks/playgroundRun.ts';
 import type { Task } from '../forks/task.ts';
 import { getSampleMicros } from '../playback/alarms.ts';
 import type { RunView } from '../playback/history.ts';
 import { readMetrics } from '../playback/metricSamples.ts';
-import type { Simulation } from '../simulation/kernel/simulation.ts';
-import { microsToMs, msToMicros } from '../simulation/kernel/time.ts';
-import type { Fold, Micros, TraceEntry } from '../simulation/kernel/types.ts';
-import { MAX_TRIAL_EVENTS } from '../simulation/scenarios/eventLimit.ts';
-import { findFirstScriptDifference } from '../simulation/scenarios/runDifference.ts';
-import { toKernelScript } from '../simulation/scenarios/scenario.ts';
-import type { Scenario } from '../simulation/scenarios/types.ts';
 import { type DareProgress, judge, openStage, preview } from './judge.ts';
 
 const getSampleTime = (scenario: Scenario, index: number): Micros =>

@@ -1,4 +1,4 @@
-import type { DareStage } from '../worlds/shared/picture/dare.ts';
+import type { DareStage } from '#worlds/common/picture/dare.ts';
 import { type DareProgress, isWithin } from './judge.ts';
 
 /** What the stage needs next: its first unmet condition, or else the rest of its time. */

@@ -1,6 +1,6 @@
-import type { Micros } from '../simulation/kernel/types.ts';
-import { sumBy } from '../utils/math.ts';
-import type { Dare, DareCondition, DareMoment, DareStage } from '../worlds/shared/picture/dare.ts';
+import { sumBy } from '#common/utils/math.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { Dare, DareCondition, DareMoment, DareStage } from '#worlds/common/picture/dare.ts';
 
 /** A dare at one sample of a run. The card shows the very values that decide it. */
 export type DareProgress = {

@@ -1,13 +1,13 @@
+import { sumBy } from '#common/utils/math.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { DareStage } from '#worlds/common/picture/dare.ts';
 import type { Offer } from '../forks/help/offers.ts';
 import { withMoves } from '../forks/help/trials.ts';
 import type { Help } from '../forks/help/whatHelps.ts';
 import type { PlaygroundRun } from '../forks/playgroundRun.ts';
 import type { Task } from '../forks/task.ts';
 import { getSampleMicros } from '../playback/alarms.ts';
-import type { Micros } from '../simulation/kernel/types.ts';
-import type { Scenario } from '../simulation/scenarios/types.ts';
-import { sumBy } from '../utils/math.ts';
-import type { DareStage } from '../worlds/shared/picture/dare.ts';
 import type { DareTracker } from './dareTracker.ts';
 import type { DareProgress } from './judge.ts';
 

@@ -1,6 +1,6 @@
+import type { Program } from '#worlds/common/programs/program.ts';
 import { createDeclarations } from '../grader/programs/declarations.ts';
 import type { LanguageId } from '../grader/programs/servedFile.ts';
-import type { Program } from '../worlds/shared/programs/program.ts';
 import { templates, versions } from './templates.prepared.ts';
 
 type Content = string | Uint8Array;

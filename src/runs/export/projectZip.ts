@@ -1,8 +1,8 @@
 // Not fflate, because the bundler would add its zip code to the chunk that every first visit loads.
 import { downloadZip } from 'client-zip';
+import type { Program } from '#worlds/common/programs/program.ts';
 import { splitListing } from '../grader/programs/listing.ts';
 import type { LanguageId } from '../grader/programs/servedFile.ts';
-import type { Program } from '../worlds/shared/programs/program.ts';
 import { type LearnerCode, listProjectFiles } from './projectFiles.ts';
 
 /** The page never sees the learner's project, so it supplies the one package that our manual uses. */

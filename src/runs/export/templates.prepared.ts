@@ -1,6 +1,8 @@
 type Manifest = { readonly devDependencies: { readonly [name: string]: string } };
 
-const [manifest] = Object.values(import.meta.glob<Manifest>('../../package.json', { import: 'default', eager: true }));
+const [manifest] = Object.values(
+  import.meta.glob<Manifest>('../../../package.json', { import: 'default', eager: true }),
+);
 const sources = import.meta.glob<string>(
   ['../../examples/*/**/*.{ts,cs,csproj,props,targets,md}', '../../csharp/programs/{coordinator,worker}/starter.cs'],
   { query: '?raw', import: 'default', eager: true },

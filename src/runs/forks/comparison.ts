@@ -1,7 +1,7 @@
+import { sumBy } from '#common/utils/math.ts';
+import type { FixOption } from '#engine/simulation/scenarios/fixRows.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { readAmount, readValue, WEIGHTS } from '../playback/scoreboard.ts';
-import type { FixOption } from '../simulation/scenarios/fixRows.ts';
-import { sumBy } from '../utils/math.ts';
-import type { Outcome } from '../worlds/shared/picture/outcome.ts';
 import type { ForkPeriod } from './fork.ts';
 
 /** An outcome in the run with a change, and in the run without it. Totals count from the change. */

@@ -1,6 +1,6 @@
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
+import { formatOutcome } from '#worlds/common/picture/outcome.ts';
 import { describeFigure, getOutcomeName, isFelt } from '../playback/scoreboard.ts';
-import type { Outcome } from '../worlds/shared/picture/outcome.ts';
-import { formatOutcome } from '../worlds/shared/picture/outcome.ts';
 import { type Difference, getGap, weigh } from './comparison.ts';
 
 /** The one gain and the one cost by which a change is described. */

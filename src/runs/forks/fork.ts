@@ -1,7 +1,7 @@
+import { type ChunkedVector, emptyVector } from '#engine/simulation/kernel/chunkedVector.ts';
+import type { Fold, Micros, ScriptEntry, TraceEntry } from '#engine/simulation/kernel/types.ts';
 import type { MetricSample } from '../playback/metricSamples.ts';
 import { readAmount, takeSample } from '../playback/scoreboard.ts';
-import { type ChunkedVector, emptyVector } from '../simulation/kernel/chunkedVector.ts';
-import type { Fold, Micros, ScriptEntry, TraceEntry } from '../simulation/kernel/types.ts';
 import type { PlaygroundRun } from './playgroundRun.ts';
 
 export type ForkSample = MetricSample & {

@@ -1,11 +1,11 @@
+import type { Micros, Parameters } from '#engine/simulation/kernel/types.ts';
+import { getCommands } from '#engine/simulation/scenarios/commands.ts';
+import { type FixOption, type FixRow, readOption, setsRow } from '#engine/simulation/scenarios/fixRows.ts';
+import { isNetworkRecovery, isRecoveryOf } from '#engine/simulation/scenarios/recoveries.ts';
+import { type PlaygroundSlider, SAME_CHANGE_MS } from '#engine/simulation/scenarios/sliders.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import { getEntryMicros } from '../playback/editableScenario.ts';
 import { viewingToMicros } from '../playback/playground.ts';
-import type { Micros, Parameters } from '../simulation/kernel/types.ts';
-import { getCommands } from '../simulation/scenarios/commands.ts';
-import { type FixOption, type FixRow, readOption, setsRow } from '../simulation/scenarios/fixRows.ts';
-import { isNetworkRecovery, isRecoveryOf } from '../simulation/scenarios/recoveries.ts';
-import { type PlaygroundSlider, SAME_CHANGE_MS } from '../simulation/scenarios/sliders.ts';
-import type { ScenarioEntry } from '../simulation/scenarios/types.ts';
 
 import type { PlaygroundRun } from './playgroundRun.ts';
 

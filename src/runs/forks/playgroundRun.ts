@@ -1,8 +1,8 @@
+import type { World } from '#engine/simulation/scenarios/types.ts';
+import type { Playground } from '#worlds/common/picture/playground.ts';
 import type { EditableScenario } from '../playback/editableScenario.ts';
 import type { History } from '../playback/history.ts';
 import type { Session } from '../playback/session.ts';
-import type { World } from '../simulation/scenarios/types.ts';
-import type { Playground } from '../worlds/shared/picture/playground.ts';
 
 /** A playground's run, as of its latest edit. */
 export type PlaygroundRun = EditableScenario & {

@@ -1,5 +1,5 @@
-import type { Simulation } from '../simulation/kernel/simulation.ts';
-import type { Micros } from '../simulation/kernel/types.ts';
+import type { Simulation } from '#engine/simulation/kernel/simulation.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 
 /** Work that yields often, so that a page can run it in slices. */
 export type Task<Result = void> = Generator<void, Result>;

@@ -1,11 +1,11 @@
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { Exercise } from '#worlds/common/exercises/exercise.ts';
+import { exercises } from '#worlds/registry/exercises.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { startRun } from '../analysis/run.ts';
-import { msToMicros } from '../simulation/kernel/time.ts';
-import type { Json } from '../simulation/kernel/types.ts';
-import { sortedJson } from '../simulation/scenarios/json.ts';
-import type { Scenario } from '../simulation/scenarios/types.ts';
-import { exercises } from '../worlds/registry/exercises.ts';
-import { getWorld } from '../worlds/registry/worlds.ts';
-import type { Exercise } from '../worlds/shared/exercises/exercise.ts';
 import { createDecisionRecorder, gradeTestCase, type WithRule } from './grade.ts';
 import { getGradingContext, toGradedTestCase } from './gradeVersion.ts';
 import type { BrokenRun, CodeEvent, CodeRequest, StressTestProgress } from './messages.ts';

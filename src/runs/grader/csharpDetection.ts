@@ -1,4 +1,4 @@
-import { formatPackageCommand } from '../package/packageCommand.ts';
+import { formatPackageCommand } from '#common/package/packageCommand.ts';
 import type { CodeError } from './ruleCodeError.ts';
 
 /** Comments and strings may say anything. */

@@ -1,13 +1,9 @@
-import { addRandomFaults } from '../analysis/randomFaults.ts';
-import { toRecordedRun } from '../analysis/record.ts';
-import { startRun } from '../analysis/run.ts';
-import { inlineRandomFaults } from '../analysis/shrink.ts';
-import { type CheckFailure, formatEntryTime } from '../narration/entries.ts';
-import { msToMicros } from '../simulation/kernel/time.ts';
-import type { Decider, Json, TraceEntry } from '../simulation/kernel/types.ts';
-import { MAX_ANALYSED_EVENTS } from '../simulation/scenarios/eventLimit.ts';
-import { recordRule } from '../simulation/scenarios/recordedRule.ts';
-import type { Scenario, World } from '../simulation/scenarios/types.ts';
+import { type CheckFailure, formatEntryTime } from '#engine/narration/entries.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Decider, Json, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { MAX_ANALYSED_EVENTS } from '#engine/simulation/scenarios/eventLimit.ts';
+import { recordRule } from '#engine/simulation/scenarios/recordedRule.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
 import {
   createTestCaseScenario,
   type Exercise,
@@ -15,8 +11,12 @@ import {
   type ExerciseTestCase,
   getAllChecks,
   type RuleVersion,
-} from '../worlds/shared/exercises/exercise.ts';
-import type { RuleCall } from '../worlds/shared/exercises/ruleCall.ts';
+} from '#worlds/common/exercises/exercise.ts';
+import type { RuleCall } from '#worlds/common/exercises/ruleCall.ts';
+import { addRandomFaults } from '../analysis/randomFaults.ts';
+import { toRecordedRun } from '../analysis/record.ts';
+import { startRun } from '../analysis/run.ts';
+import { inlineRandomFaults } from '../analysis/shrink.ts';
 import type { CodeError } from './ruleCodeError.ts';
 import { RuleCodeError } from './ruleCodeError.ts';
 

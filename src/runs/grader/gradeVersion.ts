@@ -1,9 +1,9 @@
-import type { CheckFailure } from '../narration/entries.ts';
-import type { Scenario, World } from '../simulation/scenarios/types.ts';
-import { exercises } from '../worlds/registry/exercises.ts';
-import { catalogue } from '../worlds/registry/library.ts';
-import { getWorld } from '../worlds/registry/worlds.ts';
-import { type ExerciseTestCase, getRuleVersions } from '../worlds/shared/exercises/exercise.ts';
+import type { CheckFailure } from '#engine/narration/entries.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import { type ExerciseTestCase, getRuleVersions } from '#worlds/common/exercises/exercise.ts';
+import { exercises } from '#worlds/registry/exercises.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { decideWith, gradeTestCase, type TestCaseResult } from './grade.ts';
 
 /** A test case's result as serialisable data: the run with its decisions, and the outcome of each check. */

@@ -1,7 +1,7 @@
-import type { CheckFailure } from '../narration/entries.ts';
-import type { RecordedRule, Scenario } from '../simulation/scenarios/types.ts';
-import type { FaultPlan } from '../worlds/shared/programs/faultPlan.ts';
-import type { Harm, RuleWarning } from '../worlds/shared/programs/program.ts';
+import type { CheckFailure } from '#engine/narration/entries.ts';
+import type { RecordedRule, Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { FaultPlan } from '#worlds/common/programs/faultPlan.ts';
+import type { Harm, RuleWarning } from '#worlds/common/programs/program.ts';
 import type { GradedTestCase } from './gradeVersion.ts';
 import type { ProgramRun } from './programs/levels.ts';
 import type { CodeError } from './ruleCodeError.ts';

@@ -1,6 +1,6 @@
+import { type Exercise, getAllChecks } from '#worlds/common/exercises/exercise.ts';
 import { deltaDebug } from '../analysis/deltaDebug.ts';
 import { groupWithRecoveries } from '../analysis/shrink.ts';
-import { type Exercise, getAllChecks } from '../worlds/shared/exercises/exercise.ts';
 import { type Decide, decideWith, gradeScenario, gradeTestCase, type WithRule } from './grade.ts';
 import { getGradingContext } from './gradeVersion.ts';
 import type { BrokenRun, StressTestCheck, StressTestProgress } from './messages.ts';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { SIDES } from '../simulation/scenarios/compare.ts';
-import { STAGE_VIEWS } from '../simulation/scenarios/stageView.ts';
+import { SIDES } from '#engine/simulation/scenarios/compare.ts';
+import { STAGE_VIEWS } from '#engine/simulation/scenarios/stageView.ts';
 import { LIVE_LIMITS } from './limits.ts';
 
 /*

@@ -1,6 +1,6 @@
-import type { Micros } from '../simulation/kernel/types.ts';
-import type { Scenario } from '../simulation/scenarios/types.ts';
-import type { PlaygroundAlarm, PlaygroundMoment } from '../worlds/shared/picture/playground.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { PlaygroundAlarm, PlaygroundMoment } from '#worlds/common/picture/playground.ts';
 import { viewingToMicros } from './playground.ts';
 
 /** In viewing time. */

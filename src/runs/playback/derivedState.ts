@@ -1,6 +1,6 @@
-import type { Micros } from '../simulation/kernel/types.ts';
-import { isSameScenario } from '../simulation/scenarios/scenario.ts';
-import type { Scenario, ScenarioEntry } from '../simulation/scenarios/types.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { isSameScenario } from '#engine/simulation/scenarios/scenario.ts';
+import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import { type EditableScenario, getEntryMicros } from './editableScenario.ts';
 import { getMissedCommands, isIssuedByEntry, type MissedCommand } from './folds.ts';
 import { RunFrame } from './frame.ts';

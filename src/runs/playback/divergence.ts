@@ -1,5 +1,5 @@
-import { type ChunkedVector, emptyVector } from '../simulation/kernel/chunkedVector.ts';
-import type { Fold, Micros } from '../simulation/kernel/types.ts';
+import { type ChunkedVector, emptyVector } from '#engine/simulation/kernel/chunkedVector.ts';
+import type { Fold, Micros } from '#engine/simulation/kernel/types.ts';
 import type { Frame } from './types.ts';
 
 /** Resolution of the divergence time: less than a pixel of the timeline. */

@@ -1,7 +1,7 @@
-import type { Command } from '../simulation/kernel/types.ts';
-import { type FixRow, setsRow } from '../simulation/scenarios/fixRows.ts';
-import { SAME_CHANGE_MS } from '../simulation/scenarios/sliders.ts';
-import type { Scenario } from '../simulation/scenarios/types.ts';
+import type { Command } from '#engine/simulation/kernel/types.ts';
+import { type FixRow, setsRow } from '#engine/simulation/scenarios/fixRows.ts';
+import { SAME_CHANGE_MS } from '#engine/simulation/scenarios/sliders.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { viewingToMicros } from './playground.ts';
 import type { TimelineMark } from './types.ts';
 

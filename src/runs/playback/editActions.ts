@@ -1,12 +1,12 @@
-import { microsToMs, msToMicros } from '../simulation/kernel/time.ts';
-import type { Command, Micros, WorldView } from '../simulation/kernel/types.ts';
-import { DAY_MS } from '../simulation/scenarios/commands.ts';
-import { getSideScenario, withParameter, withSeed } from '../simulation/scenarios/compare.ts';
-import { sortedJson } from '../simulation/scenarios/json.ts';
-import { restartsRun } from '../simulation/scenarios/parameters.ts';
-import { checkChange } from '../simulation/scenarios/scriptValidation.ts';
-import type { Scenario, ScenarioEntry } from '../simulation/scenarios/types.ts';
-import { asSentence } from '../simulation/scenarios/validation.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Command, Micros, WorldView } from '#engine/simulation/kernel/types.ts';
+import { DAY_MS } from '#engine/simulation/scenarios/commands.ts';
+import { getSideScenario, withParameter, withSeed } from '#engine/simulation/scenarios/compare.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import { restartsRun } from '#engine/simulation/scenarios/parameters.ts';
+import { checkChange } from '#engine/simulation/scenarios/scriptValidation.ts';
+import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { asSentence } from '#engine/simulation/scenarios/validation.ts';
 import {
   type EditableScenario,
   getEntryMicros,

@@ -1,7 +1,7 @@
-import { microsToMs, msToMicros } from '../simulation/kernel/time.ts';
-import type { Command, Micros } from '../simulation/kernel/types.ts';
-import type { TriedMove } from '../simulation/scenarios/linkFormat.ts';
-import type { Scenario, ScenarioEntry } from '../simulation/scenarios/types.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Command, Micros } from '#engine/simulation/kernel/types.ts';
+import type { TriedMove } from '#engine/simulation/scenarios/linkFormat.ts';
+import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 
 /** A disabled script entry. `place` is its index among all entries, enabled and disabled. */
 type DisabledEntry = { readonly place: number; readonly entry: ScenarioEntry; readonly own: boolean };

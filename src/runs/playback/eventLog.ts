@@ -1,6 +1,6 @@
-import { isKernelEntry } from '../simulation/kernel/trace.ts';
-import type { TraceEntry } from '../simulation/kernel/types.ts';
-import type { World } from '../simulation/scenarios/types.ts';
+import { isKernelEntry } from '#engine/simulation/kernel/trace.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
 import type { EventLogRow, SessionActions } from './types.ts';
 
 /**

@@ -1,10 +1,10 @@
-import { msToMicros } from '../simulation/kernel/time.ts';
-import type { KernelEntryKind } from '../simulation/kernel/trace.ts';
-import type { Address, Command, Fold, KernelEntry, Micros, WorldTypes } from '../simulation/kernel/types.ts';
-import { formatMissedReason } from '../simulation/scenarios/formatMissedReason.ts';
-import { sortedJson } from '../simulation/scenarios/json.ts';
-import { withDisplayNames } from '../simulation/scenarios/names.ts';
-import type { ScenarioEntry, SideName } from '../simulation/scenarios/types.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { KernelEntryKind } from '#engine/simulation/kernel/trace.ts';
+import type { Address, Command, Fold, KernelEntry, Micros, WorldTypes } from '#engine/simulation/kernel/types.ts';
+import { formatMissedReason } from '#engine/simulation/scenarios/formatMissedReason.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import type { ScenarioEntry, SideName } from '#engine/simulation/scenarios/types.ts';
 import type { Frame, SessionState } from './types.ts';
 
 /** A command that the kernel issued. With random faults, a run has more of these than its script has entries. */

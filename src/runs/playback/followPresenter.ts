@@ -1,5 +1,5 @@
-import { msToMicros } from '../simulation/kernel/time.ts';
-import type { Micros } from '../simulation/kernel/types.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 import { type ComparisonStore, hasSeekWork } from './comparison.ts';
 import type { EditableScenario } from './editableScenario.ts';
 import { PAUSED_WHILE_AWAY, type Playable } from './frameLoop.ts';

@@ -1,10 +1,10 @@
-import type { Verdict } from '../simulation/invariants/checker.ts';
-import { describeCheckers } from '../simulation/invariants/checker.ts';
-import type { Micros, WorldView } from '../simulation/kernel/types.ts';
-import type { MetricValue } from '../simulation/metrics/metric.ts';
-import { withDisplayNames } from '../simulation/scenarios/names.ts';
-import type { World } from '../simulation/scenarios/types.ts';
-import type { MetricId } from '../worlds/registry/metricIds.ts';
+import type { Verdict } from '#engine/simulation/invariants/checker.ts';
+import { describeCheckers } from '#engine/simulation/invariants/checker.ts';
+import type { Micros, WorldView } from '#engine/simulation/kernel/types.ts';
+import type { MetricValue } from '#engine/simulation/metrics/metric.ts';
+import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
+import type { MetricId } from '#worlds/registry/metricIds.ts';
 import type { RunView } from './history.ts';
 import type { Frame, InvariantStatus } from './types.ts';
 

@@ -1,6 +1,6 @@
-import type { Micros } from '../simulation/kernel/types.ts';
-import { createWorkFlag } from '../utils/pendingWork.ts';
-import { getErrorMessage } from '../utils/values.ts';
+import { createWorkFlag } from '#common/utils/pendingWork.ts';
+import { getErrorMessage } from '#common/utils/values.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 import { isFrameDue } from './frameLimiter.ts';
 import type { SessionActions } from './types.ts';
 

@@ -4,7 +4,7 @@ import {
   type Simulation,
   type SimulationOptions,
   type SimulationSnapshot,
-} from '../simulation/kernel/simulation.ts';
+} from '#engine/simulation/kernel/simulation.ts';
 import type {
   Decider,
   Fold,
@@ -15,10 +15,10 @@ import type {
   ScriptEntry,
   TraceEntry,
   WorldView,
-} from '../simulation/kernel/types.ts';
-import { describeEventLimit, MAX_PLAYED_EVENTS } from '../simulation/scenarios/eventLimit.ts';
-import type { UnansweredQuestionError } from '../simulation/scenarios/recordedRule.ts';
-import type { World } from '../simulation/scenarios/types.ts';
+} from '#engine/simulation/kernel/types.ts';
+import { describeEventLimit, MAX_PLAYED_EVENTS } from '#engine/simulation/scenarios/eventLimit.ts';
+import type { UnansweredQuestionError } from '#engine/simulation/scenarios/recordedRule.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
 import { EventLog } from './eventLog.ts';
 import { estimateAddedBytes, estimateBytes } from './keyframeSize.ts';
 

@@ -1,5 +1,5 @@
-import type { StepRules } from '../narration/stepRules.ts';
-import type { Address } from '../simulation/kernel/types.ts';
+import type { StepRules } from '#engine/narration/stepRules.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { BEFORE_BOOT, type History } from './history.ts';
 import type { Session } from './session.ts';
 import { type Decision, readDecision, type Step } from './steps.ts';

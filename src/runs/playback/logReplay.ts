@@ -1,5 +1,5 @@
-import type { Command, Parameters } from '../simulation/kernel/types.ts';
-import type { World } from '../simulation/scenarios/types.ts';
+import type { Command, Parameters } from '#engine/simulation/kernel/types.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
 
 /** The names of the enabled parameters that make the run replay a real system's log. */
 export const getLogReplayParameters = ({ parameters }: World, values: Parameters): readonly string[] =>

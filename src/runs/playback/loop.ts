@@ -1,4 +1,4 @@
-import { msToMicros } from '../simulation/kernel/time.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import { afterSeek, type Session } from './session.ts';
 
 /** Plays a run, and returns to its opening moment whenever it stops. Returns the function that pauses it. */

@@ -1,5 +1,5 @@
-import { type DropReason, isKind } from '../simulation/kernel/trace.ts';
-import type { InFlight, Micros, TraceEntry } from '../simulation/kernel/types.ts';
+import { type DropReason, isKind } from '#engine/simulation/kernel/trace.ts';
+import type { InFlight, Micros, TraceEntry } from '#engine/simulation/kernel/types.ts';
 import { BEFORE_BOOT } from './history.ts';
 import type { Session } from './session.ts';
 

@@ -1,5 +1,5 @@
-import type { Micros } from '../simulation/kernel/types.ts';
-import type { World } from '../simulation/scenarios/types.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
 import type { History, RunView } from './history.ts';
 
 /** The values of some metrics at one moment, by id. */

@@ -1,5 +1,5 @@
-import { isSameScenario } from '../simulation/scenarios/scenario.ts';
-import type { Scenario } from '../simulation/scenarios/types.ts';
+import { isSameScenario } from '#engine/simulation/scenarios/scenario.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { type EditableScenario, toEditableScenario } from './editableScenario.ts';
 import { NO_STOP, type SessionCore } from './sessionCore.ts';
 import { withInheritedTextsMarked } from './staleTexts.ts';

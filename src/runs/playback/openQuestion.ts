@@ -1,4 +1,4 @@
-import type { Json } from '../simulation/kernel/types.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
 import type { Session } from './session.ts';
 
 /** The unanswered question to the run's rule, if the view is halted just before it. */

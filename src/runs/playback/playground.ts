@@ -1,12 +1,12 @@
-import { microsToMs, msToMicros } from '../simulation/kernel/time.ts';
-import type { Micros, Parameters } from '../simulation/kernel/types.ts';
-import { DAY_MS } from '../simulation/scenarios/commands.ts';
-import { JOB_LIMITS, liftsJobLimit } from '../simulation/scenarios/jobLimit.ts';
-import { sortedJson } from '../simulation/scenarios/json.ts';
-import { isOnCall } from '../simulation/scenarios/onCall.ts';
-import { isPlaygroundPreset } from '../simulation/scenarios/playgroundPreset.ts';
-import { hasService } from '../simulation/scenarios/services.ts';
-import type { Scenario, ScenarioEntry, World } from '../simulation/scenarios/types.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros, Parameters } from '#engine/simulation/kernel/types.ts';
+import { DAY_MS } from '#engine/simulation/scenarios/commands.ts';
+import { JOB_LIMITS, liftsJobLimit } from '#engine/simulation/scenarios/jobLimit.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
+import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
+import { hasService } from '#engine/simulation/scenarios/services.ts';
+import type { Scenario, ScenarioEntry, World } from '#engine/simulation/scenarios/types.ts';
 import { type EditableScenario, getEntryMicros, toEditableScenario, withActions } from './editableScenario.ts';
 import { isFault, withoutLaterFaults } from './takeover.ts';
 

@@ -1,6 +1,6 @@
-import type { Micros } from '../simulation/kernel/types.ts';
-import { asSentence } from '../simulation/scenarios/validation.ts';
-import { clamp } from '../utils/math.ts';
+import { clamp } from '#common/utils/math.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { asSentence } from '#engine/simulation/scenarios/validation.ts';
 import { createFrame, type DerivedState, DerivedStateCache } from './derivedState.ts';
 import type { History, RunView } from './history.ts';
 import type { Recording } from './recording.ts';

@@ -1,7 +1,8 @@
-import { formatTime } from '../format/clock.ts';
-import { formatNumber } from '../format/format.ts';
-import { keepUnitsAttached } from '../format/units.ts';
-import { describeConditions } from '../narration/processConditions.ts';
+import { formatTime } from '#common/format/clock.ts';
+import { formatNumber } from '#common/format/format.ts';
+import { keepUnitsAttached } from '#common/format/units.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { describeConditions } from '#engine/narration/processConditions.ts';
 import type {
   FactTable,
   FactValue,
@@ -10,17 +11,16 @@ import type {
   NoteContext,
   ProcessNotes,
   Sentences,
-} from '../narration/processNotes.ts';
-import { createProgramNotes } from '../narration/programNotes.ts';
-import { readClock, readElapsed } from '../simulation/kernel/processClock.ts';
-import type { Address, Micros, ProcessView, WorldView } from '../simulation/kernel/types.ts';
-import { getMachineProcess, hasStatechart } from '../simulation/machines/machineProcess.ts';
-import { listStates } from '../simulation/machines/statechart.ts';
-import { getPendingCalls } from '../simulation/programs/protocol.ts';
-import { getJobNoun, withDisplayNames } from '../simulation/scenarios/names.ts';
-import { applyTerms } from '../simulation/scenarios/terms.ts';
-import type { Scenario, World } from '../simulation/scenarios/types.ts';
-import { capitalize } from '../utils/text.ts';
+} from '#engine/narration/processNotes.ts';
+import { createProgramNotes } from '#engine/narration/programNotes.ts';
+import { readClock, readElapsed } from '#engine/simulation/kernel/processClock.ts';
+import type { Address, Micros, ProcessView, WorldView } from '#engine/simulation/kernel/types.ts';
+import { getMachineProcess, hasStatechart } from '#engine/simulation/machines/machineProcess.ts';
+import { listStates } from '#engine/simulation/machines/statechart.ts';
+import { getPendingCalls } from '#engine/simulation/programs/protocol.ts';
+import { getJobNoun, withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
 
 type Fact = { readonly label: string; readonly text: string; readonly value: FactValue };
 

@@ -1,5 +1,5 @@
-import type { Command, Json } from '../simulation/kernel/types.ts';
-import type { PlaygroundButton } from '../worlds/shared/picture/setup.ts';
+import type { Command, Json } from '#engine/simulation/kernel/types.ts';
+import type { PlaygroundButton } from '#worlds/common/picture/setup.ts';
 import type { SessionActions } from './types.ts';
 
 /**

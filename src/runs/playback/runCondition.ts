@@ -1,5 +1,5 @@
-import type { RunCondition } from '../simulation/scenarios/types.ts';
-import type { MetricId } from '../worlds/registry/metricIds.ts';
+import type { RunCondition } from '#engine/simulation/scenarios/types.ts';
+import type { MetricId } from '#worlds/registry/metricIds.ts';
 import type { SessionState, TimelineMark } from './types.ts';
 
 export type ViewedRun = Pick<SessionState, 'frame' | 'marks' | 'viewMicros' | 'untilMicros'>;

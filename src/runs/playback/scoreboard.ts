@@ -1,10 +1,10 @@
-import { formatCounted } from '../format/format.ts';
-import { msToMicros } from '../simulation/kernel/time.ts';
-import type { Micros } from '../simulation/kernel/types.ts';
-import { isPlaygroundPreset } from '../simulation/scenarios/playgroundPreset.ts';
-import type { Scenario, World } from '../simulation/scenarios/types.ts';
-import type { Outcome } from '../worlds/shared/picture/outcome.ts';
-import { formatOutcome, formatSeconds } from '../worlds/shared/picture/outcome.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
+import { formatOutcome, formatSeconds } from '#worlds/common/picture/outcome.ts';
 import { getSampleMicros } from './alarms.ts';
 import { getEntryMicros } from './editableScenario.ts';
 import type { RunView } from './history.ts';

@@ -1,9 +1,9 @@
-import type { Parameters } from '../simulation/kernel/types.ts';
-import { sortedJson } from '../simulation/scenarios/json.ts';
-import { isPlaygroundPreset } from '../simulation/scenarios/playgroundPreset.ts';
-import type { Scenario } from '../simulation/scenarios/types.ts';
-import type { Outcome } from '../worlds/shared/picture/outcome.ts';
-import type { Playground } from '../worlds/shared/picture/playground.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
+import type { Playground } from '#worlds/common/picture/playground.ts';
 
 /** Outcomes are compared by identity, so runs with the same start share them, however they were edited or opened. */
 const playgroundsByStart = new Map<string, Playground>();

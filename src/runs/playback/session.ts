@@ -1,6 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla';
-import type { Micros } from '../simulation/kernel/types.ts';
-import type { TriedMove } from '../simulation/scenarios/linkFormat.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { TriedMove } from '#engine/simulation/scenarios/linkFormat.ts';
 import { createEditActions } from './editActions.ts';
 import type { EditableScenario } from './editableScenario.ts';
 import type { History } from './history.ts';

@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Micros } from '../simulation/kernel/types.ts';
-import type { Scenario, Stop } from '../simulation/scenarios/types.ts';
-import { clamp } from '../utils/math.ts';
+import { clamp } from '#common/utils/math.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { Scenario, Stop } from '#engine/simulation/scenarios/types.ts';
 import type { EditableScenario } from './editableScenario.ts';
 import { Playhead, type SeekTarget } from './playhead.ts';
 import { Recording, type RecordingOptions } from './recording.ts';

@@ -1,6 +1,6 @@
-import type { Slowdown } from '../narration/types.ts';
-import { msToMicros } from '../simulation/kernel/time.ts';
-import type { Micros } from '../simulation/kernel/types.ts';
+import type { Slowdown } from '#engine/narration/types.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 import type { SessionState } from './types.ts';
 
 type PaceState = Pick<SessionState, 'scenario' | 'isAutoSpeed' | 'slowMotion'>;

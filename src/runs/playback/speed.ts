@@ -1,5 +1,5 @@
-import type { Scenario } from '../simulation/scenarios/types.ts';
-import { clamp } from '../utils/math.ts';
+import { clamp } from '#common/utils/math.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import type { SessionState } from './types.ts';
 
 /** Speed is simulated seconds per second of wall time. */

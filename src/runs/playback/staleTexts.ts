@@ -1,7 +1,7 @@
-import { hasOtherOutcome } from '../simulation/scenarios/baseline.ts';
-import { sortedJson } from '../simulation/scenarios/json.ts';
-import type { Scenario, World } from '../simulation/scenarios/types.ts';
-import { isSameList } from '../utils/values.ts';
+import { isSameList } from '#common/utils/values.ts';
+import { hasOtherOutcome } from '#engine/simulation/scenarios/baseline.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
 import { hasPresetStops, isSameUntil } from './stops.ts';
 
 /* An author's remark, right answer or headline is a claim about one run, and is stale while the run differs from that one. */

@@ -1,5 +1,5 @@
-import type { StepRules } from '../narration/stepRules.ts';
-import { msToMicros } from '../simulation/kernel/time.ts';
+import type { StepRules } from '#engine/narration/stepRules.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import { afterSeek, type Session } from './session.ts';
 import { ACTION_BUDGET_MS } from './sessionCore.ts';
 import { readStep, type Step } from './steps.ts';

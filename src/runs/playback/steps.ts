@@ -1,12 +1,12 @@
-import type { StepContext, StepRules } from '../narration/stepRules.ts';
-import { isKernelEntry, isKind } from '../simulation/kernel/trace.ts';
-import type { Address, Micros, ProcessView, Rule, TraceEntry, WorldView } from '../simulation/kernel/types.ts';
-import { getMachineProcess, isMachineProcess, type KeyFacts } from '../simulation/machines/machineProcess.ts';
-import { humanize, listStates } from '../simulation/machines/statechart.ts';
-import { getJobNoun, withDisplayNames } from '../simulation/scenarios/names.ts';
-import { applyTerms } from '../simulation/scenarios/terms.ts';
-import type { Sentence, World } from '../simulation/scenarios/types.ts';
-import { capitalize } from '../utils/text.ts';
+import { capitalize } from '#common/utils/text.ts';
+import type { StepContext, StepRules } from '#engine/narration/stepRules.ts';
+import { isKernelEntry, isKind } from '#engine/simulation/kernel/trace.ts';
+import type { Address, Micros, ProcessView, Rule, TraceEntry, WorldView } from '#engine/simulation/kernel/types.ts';
+import { getMachineProcess, isMachineProcess, type KeyFacts } from '#engine/simulation/machines/machineProcess.ts';
+import { humanize, listStates } from '#engine/simulation/machines/statechart.ts';
+import { getJobNoun, withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
+import type { Sentence, World } from '#engine/simulation/scenarios/types.ts';
 import { LOSS_REASONS, listJobIds } from './messageHistory.ts';
 import type { Session } from './session.ts';
 

@@ -1,6 +1,6 @@
-import { msToMicros } from '../simulation/kernel/time.ts';
-import type { Micros } from '../simulation/kernel/types.ts';
-import type { Stop } from '../simulation/scenarios/types.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { Stop } from '#engine/simulation/scenarios/types.ts';
 import { isRunConditionMet } from './runCondition.ts';
 import type { SessionState } from './types.ts';
 

@@ -1,8 +1,8 @@
-import { msToMicros } from '../simulation/kernel/time.ts';
-import type { Micros } from '../simulation/kernel/types.ts';
-import { sortedJson } from '../simulation/scenarios/json.ts';
-import { findFirstScriptDifference } from '../simulation/scenarios/runDifference.ts';
-import type { Scenario, Stop } from '../simulation/scenarios/types.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import { findFirstScriptDifference } from '#engine/simulation/scenarios/runDifference.ts';
+import type { Scenario, Stop } from '#engine/simulation/scenarios/types.ts';
 import type { SessionState } from './types.ts';
 
 // Different rule code means a different run. Recorded decisions are excluded, because they accumulate during a run.

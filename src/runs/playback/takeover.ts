@@ -1,10 +1,10 @@
-import type { Command, Micros } from '../simulation/kernel/types.ts';
-import { getCommands } from '../simulation/scenarios/commands.ts';
-import { isOnCall } from '../simulation/scenarios/onCall.ts';
-import { getFaultEnd, isRecoveryOf } from '../simulation/scenarios/recoveries.ts';
-import { isSameScenario } from '../simulation/scenarios/scenario.ts';
-import type { Scenario, ScenarioEntry, World } from '../simulation/scenarios/types.ts';
-import { isOutage } from '../worlds/registry/worldIndex.ts';
+import type { Command, Micros } from '#engine/simulation/kernel/types.ts';
+import { getCommands } from '#engine/simulation/scenarios/commands.ts';
+import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
+import { getFaultEnd, isRecoveryOf } from '#engine/simulation/scenarios/recoveries.ts';
+import { isSameScenario } from '#engine/simulation/scenarios/scenario.ts';
+import type { Scenario, ScenarioEntry, World } from '#engine/simulation/scenarios/types.ts';
+import { isOutage } from '#worlds/registry/worldIndex.ts';
 import { type EditableScenario, getEntryMicros, withEntriesDisabled } from './editableScenario.ts';
 
 /* A user who causes a fault in a library scenario takes over from its script. */

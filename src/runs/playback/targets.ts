@@ -1,5 +1,5 @@
-import { withDisplayNames } from '../simulation/scenarios/names.ts';
-import type { Scenario, ScenarioEntry } from '../simulation/scenarios/types.ts';
+import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import { describeMissedCommand, getMissedCommands, getResolvedCommands, isIssuedByEntry } from './folds.ts';
 import type { Frame, SessionState } from './types.ts';
 

@@ -1,4 +1,4 @@
-import type { Micros, TraceEntry } from '../simulation/kernel/types.ts';
+import type { Micros, TraceEntry } from '#engine/simulation/kernel/types.ts';
 import { BEFORE_BOOT, type History, type OnEntry } from './history.ts';
 import type { Session } from './session.ts';
 

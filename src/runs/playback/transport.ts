@@ -1,6 +1,6 @@
-import { MICROS_PER_MS } from '../simulation/kernel/time.ts';
-import { DAY_MS } from '../simulation/scenarios/commands.ts';
-import type { Stop } from '../simulation/scenarios/types.ts';
+import { MICROS_PER_MS } from '#engine/simulation/kernel/time.ts';
+import { DAY_MS } from '#engine/simulation/scenarios/commands.ts';
+import type { Stop } from '#engine/simulation/scenarios/types.ts';
 import { restartIfDue } from './restart.ts';
 import { FRAME_BUDGET_MS, getFrameBudgetMs, NO_STOP, type SessionCore } from './sessionCore.ts';
 import { getSlowdowns, getSlowedDistance } from './slowMotion.ts';

@@ -1,9 +1,9 @@
-import type { Slowdown } from '../narration/types.ts';
-import type { Verdict } from '../simulation/invariants/checker.ts';
-import type { Address, Command, Json, Micros, TraceEntry, WorldView } from '../simulation/kernel/types.ts';
-import type { MetricValue, Series } from '../simulation/metrics/metric.ts';
-import type { StageChoice, TriedMove } from '../simulation/scenarios/linkFormat.ts';
-import type { StageView } from '../simulation/scenarios/stageView.ts';
+import type { Slowdown } from '#engine/narration/types.ts';
+import type { Verdict } from '#engine/simulation/invariants/checker.ts';
+import type { Address, Command, Json, Micros, TraceEntry, WorldView } from '#engine/simulation/kernel/types.ts';
+import type { MetricValue, Series } from '#engine/simulation/metrics/metric.ts';
+import type { StageChoice, TriedMove } from '#engine/simulation/scenarios/linkFormat.ts';
+import type { StageView } from '#engine/simulation/scenarios/stageView.ts';
 import type {
   RecordedRule,
   Scenario,
@@ -13,9 +13,9 @@ import type {
   SideName,
   Stop,
   World,
-} from '../simulation/scenarios/types.ts';
-import type { MetricId } from '../worlds/registry/metricIds.ts';
-import type { PlaygroundButton } from '../worlds/shared/picture/setup.ts';
+} from '#engine/simulation/scenarios/types.ts';
+import type { PlaygroundButton } from '#worlds/common/picture/setup.ts';
+import type { MetricId } from '#worlds/registry/metricIds.ts';
 import type { EditableScenario } from './editableScenario.ts';
 import type { CapturedRun, UndoHistory } from './undoStack.ts';
 

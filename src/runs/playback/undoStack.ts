@@ -1,6 +1,6 @@
-import type { Micros } from '../simulation/kernel/types.ts';
-import { isSameScenario } from '../simulation/scenarios/scenario.ts';
-import type { Scenario } from '../simulation/scenarios/types.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { isSameScenario } from '#engine/simulation/scenarios/scenario.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import type { EditableScenario } from './editableScenario.ts';
 
 export type CapturedRun = { readonly scenario: Scenario; readonly frontierMicros: Micros };

@@ -1,5 +1,5 @@
-import type { Micros } from '../simulation/kernel/types.ts';
-import type { PlaygroundButton } from '../worlds/shared/picture/setup.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { PlaygroundButton } from '#worlds/common/picture/setup.ts';
 import { viewingToMicros } from './playground.ts';
 import type { SessionCore } from './sessionCore.ts';
 import type { ArmedButton, SessionState } from './types.ts';

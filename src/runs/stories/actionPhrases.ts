@@ -1,16 +1,16 @@
+import { formatMoment } from '#common/format/clock.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { capitalize, formatList, uncapitalize } from '#common/utils/text.ts';
+import { formatProcesses, timeLink } from '#engine/narration/wording.ts';
+import { getCutOffAddresses } from '#engine/simulation/kernel/partitionSides.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Json, Micros, WorldView } from '#engine/simulation/kernel/types.ts';
+import { type FixSetting, getSettingName, isSwitch } from '#engine/simulation/scenarios/fixRows.ts';
+import { formatCommand, formatTarget } from '#engine/simulation/scenarios/formatCommand.ts';
+import { formatParameterValue } from '#engine/simulation/scenarios/formatParameter.ts';
+import { getJobNoun } from '#engine/simulation/scenarios/names.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import type { Move } from '../forks/help/moves.ts';
-import { formatMoment } from '../format/clock.ts';
-import { formatMs } from '../format/duration.ts';
-import { formatProcesses, timeLink } from '../narration/wording.ts';
-import { getCutOffAddresses } from '../simulation/kernel/partitionSides.ts';
-import { msToMicros } from '../simulation/kernel/time.ts';
-import type { Json, Micros, WorldView } from '../simulation/kernel/types.ts';
-import { type FixSetting, getSettingName, isSwitch } from '../simulation/scenarios/fixRows.ts';
-import { formatCommand, formatTarget } from '../simulation/scenarios/formatCommand.ts';
-import { formatParameterValue } from '../simulation/scenarios/formatParameter.ts';
-import { getJobNoun } from '../simulation/scenarios/names.ts';
-import type { ScenarioEntry } from '../simulation/scenarios/types.ts';
-import { capitalize, formatList, uncapitalize } from '../utils/text.ts';
 import type { Action } from './actions.ts';
 import type { Replays } from './replays.ts';
 

@@ -1,10 +1,10 @@
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import { liftsJobLimit } from '#engine/simulation/scenarios/jobLimit.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import { type Gesture, listGestures, type Run } from '../forks/gestures.ts';
 import { getEntryMicros } from '../playback/editableScenario.ts';
 import { isFault } from '../playback/takeover.ts';
-import type { Parameters } from '../simulation/kernel/types.ts';
-import { liftsJobLimit } from '../simulation/scenarios/jobLimit.ts';
-import { sortedJson } from '../simulation/scenarios/json.ts';
-import type { ScenarioEntry } from '../simulation/scenarios/types.ts';
 
 /**
  * One use of one control, by what it means for the system.

@@ -1,8 +1,8 @@
+import { formatMoment } from '#common/format/clock.ts';
+import { capitalize, formatList, getFirstSentence, joinLabel, uncapitalize } from '#common/utils/text.ts';
+import { formatOutcome } from '#worlds/common/picture/outcome.ts';
 import { findKnownCost } from '../forks/help/describeHelp.ts';
-import { formatMoment } from '../format/clock.ts';
 import { viewingToMicros } from '../playback/playground.ts';
-import { capitalize, formatList, getFirstSentence, joinLabel, uncapitalize } from '../utils/text.ts';
-import { formatOutcome } from '../worlds/shared/picture/outcome.ts';
 import { findNames, nameAction, nameActions, nameFix, nameMove } from './actionPhrases.ts';
 import type { Action } from './actions.ts';
 import {

@@ -1,4 +1,4 @@
-import type { Outcome } from '../worlds/shared/picture/outcome.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import type { Action } from './actions.ts';
 import type { Replay, Replays } from './replays.ts';
 import { isAlmostNone, isClearlySmaller, isTrouble } from './thresholds.ts';

@@ -1,10 +1,10 @@
+import { uncapitalize } from '#common/utils/text.ts';
+import { getRowParameters } from '#engine/simulation/scenarios/fixRows.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
+import { withTerms } from '#engine/simulation/scenarios/worldTerms.ts';
+import { getPlaygrounds } from '#worlds/registry/setups.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { selectPlayground } from '../playback/selectPlayground.ts';
-import { getRowParameters } from '../simulation/scenarios/fixRows.ts';
-import { applyTerms } from '../simulation/scenarios/terms.ts';
-import { withTerms } from '../simulation/scenarios/worldTerms.ts';
-import { uncapitalize } from '../utils/text.ts';
-import { getPlaygrounds } from '../worlds/registry/setups.ts';
-import { getWorld } from '../worlds/registry/worlds.ts';
 import { describeAction } from './actionPhrases.ts';
 import { listActions } from './actions.ts';
 import { compareReplays } from './bars.ts';

@@ -1,7 +1,7 @@
+import { capitalize, formatList } from '#common/utils/text.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
+import { formatOutcome } from '#worlds/common/picture/outcome.ts';
 import { describeFigure, getOutcomeName } from '../playback/scoreboard.ts';
-import { capitalize, formatList } from '../utils/text.ts';
-import type { Outcome } from '../worlds/shared/picture/outcome.ts';
-import { formatOutcome } from '../worlds/shared/picture/outcome.ts';
 import type { Harm } from './findings.ts';
 import type { Contrast } from './fixes.ts';
 import { isHarm, isLevel } from './thresholds.ts';

@@ -1,7 +1,7 @@
-import type { RecordedViolation } from '../narration/runHistory.ts';
+import type { RecordedViolation } from '#engine/narration/runHistory.ts';
+import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { WEIGHTS } from '../playback/scoreboard.ts';
-import { isPlaygroundPreset } from '../simulation/scenarios/playgroundPreset.ts';
-import type { Outcome } from '../worlds/shared/picture/outcome.ts';
 import type { Action } from './actions.ts';
 import { type Cause, type CauseFindings, findCause, listBystanders } from './causes.ts';
 import {

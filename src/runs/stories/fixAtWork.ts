@@ -1,8 +1,8 @@
-import { timeLink } from '../narration/wording.ts';
-import { isKernelEntry } from '../simulation/kernel/trace.ts';
-import type { TraceEntry } from '../simulation/kernel/types.ts';
-import { capitalize, uncapitalize } from '../utils/text.ts';
-import { getExplanations } from '../worlds/registry/explanations.ts';
+import { capitalize, uncapitalize } from '#common/utils/text.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import { isKernelEntry } from '#engine/simulation/kernel/trace.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { getExplanations } from '#worlds/registry/explanations.ts';
 import type { Action } from './actions.ts';
 import { askWhy } from './caseSteps.ts';
 import type { Findings } from './findings.ts';

@@ -1,8 +1,8 @@
-import { formatMoment } from '../format/clock.ts';
-import { isSwitch } from '../simulation/scenarios/fixRows.ts';
-import { capitalize, uncapitalize } from '../utils/text.ts';
-import type { Outcome } from '../worlds/shared/picture/outcome.ts';
-import { formatOutcome } from '../worlds/shared/picture/outcome.ts';
+import { formatMoment } from '#common/format/clock.ts';
+import { capitalize, uncapitalize } from '#common/utils/text.ts';
+import { isSwitch } from '#engine/simulation/scenarios/fixRows.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
+import { formatOutcome } from '#worlds/common/picture/outcome.ts';
 import { nameFix, nameMove } from './actionPhrases.ts';
 import { type Action, findReplacement } from './actions.ts';
 import {

@@ -1,12 +1,12 @@
+import { sumBy } from '#common/utils/math.ts';
+import { isIdempotency } from '#engine/narration/fix.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import { type FixOption, getStrength } from '#engine/simulation/scenarios/fixRows.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { listMoves, type Move } from '../forks/help/moves.ts';
 import { weakensSafeguard } from '../forks/help/offers.ts';
-import { isIdempotency } from '../narration/fix.ts';
 import { withLogReplayEnded } from '../playback/logReplay.ts';
 import { isFelt, WEIGHTS } from '../playback/scoreboard.ts';
-import { microsToMs } from '../simulation/kernel/time.ts';
-import { type FixOption, getStrength } from '../simulation/scenarios/fixRows.ts';
-import { sumBy } from '../utils/math.ts';
-import type { Outcome } from '../worlds/shared/picture/outcome.ts';
 import type { Action } from './actions.ts';
 import type { CauseFindings } from './causes.ts';
 import type { Replay, Replays } from './replays.ts';

@@ -1,4 +1,4 @@
-import type { Outcome } from '../worlds/shared/picture/outcome.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
 
 /** What a harm is, by its noun, for a reader who sees only the summary. A noun that explains itself has no entry. */
 const MEANINGS: { readonly [noun: string]: string } = {

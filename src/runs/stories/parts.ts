@@ -1,6 +1,6 @@
-import { applyTerms } from '../simulation/scenarios/terms.ts';
-import type { World } from '../simulation/scenarios/types.ts';
-import { type ByWorld, getForWorld } from '../worlds/registry/ids.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
+import { type ByWorld, getForWorld } from '#worlds/registry/ids.ts';
 
 /** The parts that a picture can do without, by their name in the layout, with the words that make a story need them. */
 const OPTIONAL_PARTS: ByWorld<{ readonly [name: string]: readonly string[] }> = {

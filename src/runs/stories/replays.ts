@@ -1,27 +1,27 @@
-import { recordRunCached } from '../analysis/recordRunCached.ts';
-import { CommandTranslator } from '../forks/counterfactual/commandTranslator.ts';
-import type { Run } from '../forks/gestures.ts';
-import type { RecordedRun } from '../narration/runHistory.ts';
-import { getSampleMicros } from '../playback/alarms.ts';
-import { getEntryMicros } from '../playback/editableScenario.ts';
-import type { MetricSample } from '../playback/metricSamples.ts';
-import { viewingToMicros } from '../playback/playground.ts';
-import { getOpeningMicros, readFigure, takeSample } from '../playback/scoreboard.ts';
+import { clamp, maxOf } from '#common/utils/math.ts';
+import type { RecordedRun } from '#engine/narration/runHistory.ts';
 import {
   createSimulation,
   type Simulation,
   type SimulationOptions,
   type SimulationSnapshot,
-} from '../simulation/kernel/simulation.ts';
-import { microsToMs } from '../simulation/kernel/time.ts';
-import { isKind } from '../simulation/kernel/trace.ts';
-import type { Command, Micros, TraceEntry, WorldView } from '../simulation/kernel/types.ts';
-import { MAX_ANALYSED_EVENTS } from '../simulation/scenarios/eventLimit.ts';
-import { sortedJson } from '../simulation/scenarios/json.ts';
-import { toKernelScript } from '../simulation/scenarios/scenario.ts';
-import type { ScenarioEntry } from '../simulation/scenarios/types.ts';
-import { clamp, maxOf } from '../utils/math.ts';
-import type { Outcome } from '../worlds/shared/picture/outcome.ts';
+} from '#engine/simulation/kernel/simulation.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import { isKind } from '#engine/simulation/kernel/trace.ts';
+import type { Command, Micros, TraceEntry, WorldView } from '#engine/simulation/kernel/types.ts';
+import { MAX_ANALYSED_EVENTS } from '#engine/simulation/scenarios/eventLimit.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import { toKernelScript } from '#engine/simulation/scenarios/scenario.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
+import { recordRunCached } from '../analysis/recordRunCached.ts';
+import { CommandTranslator } from '../forks/counterfactual/commandTranslator.ts';
+import type { Run } from '../forks/gestures.ts';
+import { getSampleMicros } from '../playback/alarms.ts';
+import { getEntryMicros } from '../playback/editableScenario.ts';
+import type { MetricSample } from '../playback/metricSamples.ts';
+import { viewingToMicros } from '../playback/playground.ts';
+import { getOpeningMicros, readFigure, takeSample } from '../playback/scoreboard.ts';
 import { type Action, withPartialRepairs } from './actions.ts';
 
 /** The run with some actions left out, or a fix added. Running its script from the start gives the same figures. */

@@ -1,10 +1,10 @@
-import { listRepairs } from '../failures/repairs.ts';
-import { formatMoment } from '../format/clock.ts';
-import { listLinkedTimes, plainText, timeLink } from '../narration/wording.ts';
+import { formatMoment } from '#common/format/clock.ts';
+import { capitalize, formatList, getFirstSentence } from '#common/utils/text.ts';
+import { listRepairs } from '#engine/failures/repairs.ts';
+import { listLinkedTimes, plainText, timeLink } from '#engine/narration/wording.ts';
+import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { getOutcomeName } from '../playback/scoreboard.ts';
-import { withDisplayNames } from '../simulation/scenarios/names.ts';
-import { capitalize, formatList, getFirstSentence } from '../utils/text.ts';
-import type { Outcome } from '../worlds/shared/picture/outcome.ts';
 import { describeAction, findLeader, findTimedEnd } from './actionPhrases.ts';
 import { type Action, findReplacement } from './actions.ts';
 import { askAtMeter, type Case } from './caseSteps.ts';

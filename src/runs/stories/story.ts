@@ -1,6 +1,6 @@
-import type { WhySubject } from '../narration/why.ts';
-import type { Micros } from '../simulation/kernel/types.ts';
-import type { ScenarioEntry } from '../simulation/scenarios/types.ts';
+import type { WhySubject } from '#engine/narration/why.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 
 /** A moment of the run, and a text that names what the picture highlights there. */
 export type Still = { readonly atMicros: Micros; readonly subject: string };

@@ -1,10 +1,10 @@
+import { maxOf } from '#common/utils/math.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { DAY_MS } from '#engine/simulation/scenarios/commands.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { getEntryMicros } from '../playback/editableScenario.ts';
 import { getExtendedUntilMs, viewingToMicros } from '../playback/playground.ts';
-import { msToMicros } from '../simulation/kernel/time.ts';
-import type { Micros } from '../simulation/kernel/types.ts';
-import { DAY_MS } from '../simulation/scenarios/commands.ts';
-import type { Scenario } from '../simulation/scenarios/types.ts';
-import { maxOf } from '../utils/math.ts';
 
 /** The run that a story tells. Its script has nothing after `endMicros`. */
 export type StoryRequest = {

@@ -1,9 +1,9 @@
-import { plainText } from '../narration/wording.ts';
+import { plainText } from '#engine/narration/wording.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { SAME_CHANGE_MS } from '#engine/simulation/scenarios/sliders.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { getEntryMicros } from '../playback/editableScenario.ts';
 import { viewingToMicros } from '../playback/playground.ts';
-import type { Micros } from '../simulation/kernel/types.ts';
-import { SAME_CHANGE_MS } from '../simulation/scenarios/sliders.ts';
-import type { Scenario } from '../simulation/scenarios/types.ts';
 import type { StoryStep } from './story.ts';
 import type { StoryRequest } from './storyRequest.ts';
 

@@ -1,8 +1,8 @@
-import { formatMoment } from '../format/clock.ts';
-import { withDisplayNames } from '../simulation/scenarios/names.ts';
-import { toKernelScript } from '../simulation/scenarios/scenario.ts';
-import { capitalize, formatList } from '../utils/text.ts';
-import { formatOutcome } from '../worlds/shared/picture/outcome.ts';
+import { formatMoment } from '#common/format/clock.ts';
+import { capitalize, formatList } from '#common/utils/text.ts';
+import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import { toKernelScript } from '#engine/simulation/scenarios/scenario.ts';
+import { formatOutcome } from '#worlds/common/picture/outcome.ts';
 import { findNames, nameAction, nameActions, nameFix } from './actionPhrases.ts';
 import {
   describeAmount,

@@ -1,9 +1,9 @@
-import { formatCounted } from '../format/format.ts';
-import { areConnected } from '../simulation/kernel/network.ts';
-import { getProcesses } from '../simulation/kernel/processLookup.ts';
-import type { WorldView } from '../simulation/kernel/types.ts';
-import { withDisplayNames } from '../simulation/scenarios/names.ts';
-import { capitalize } from '../utils/text.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { areConnected } from '#engine/simulation/kernel/network.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { WorldView } from '#engine/simulation/kernel/types.ts';
+import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
 import { findLeader, findTarget } from './actionPhrases.ts';
 import type { Action } from './actions.ts';
 import type { Replays } from './replays.ts';

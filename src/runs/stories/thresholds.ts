@@ -1,5 +1,5 @@
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { isFelt, WEIGHTS } from '../playback/scoreboard.ts';
-import type { Outcome } from '../worlds/shared/picture/outcome.ts';
 
 /* How a story weighs figures. The thresholds are our own choice, and match those of `forks/comparison.ts`. */
 

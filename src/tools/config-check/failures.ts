@@ -1,4 +1,4 @@
-import { failureNames } from '../worlds/registry/failureNames.prepared.ts';
+import { failureNames } from '#worlds/registry/failureNames.prepared.ts';
 import type { FailureRef } from './types.ts';
 
 function getFailure(world: string, id: string): FailureRef {

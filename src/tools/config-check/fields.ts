@@ -1,9 +1,9 @@
-import { formatList } from '../utils/text.ts';
-import { formatVendorValue } from '../vendors/formatDefault.ts';
-import type { SettingValue, VendorRow } from '../vendors/row.ts';
-import type { StackId } from '../vendors/stacks.ts';
-import { VENDOR_ROWS } from '../vendors/table.ts';
-import { writeVendorValue } from '../vendors/writeValue.ts';
+import { formatList } from '#common/utils/text.ts';
+import { formatVendorValue } from '#engine/vendors/formatDefault.ts';
+import type { SettingValue, VendorRow } from '#engine/vendors/row.ts';
+import type { StackId } from '#engine/vendors/stacks.ts';
+import { VENDOR_ROWS } from '#engine/vendors/table.ts';
+import { writeVendorValue } from '#engine/vendors/writeValue.ts';
 import type { Field, FieldValue } from './reader/types.ts';
 import { isLegalValue } from './reader/values.ts';
 import type { Settings, StackCheck } from './rule.ts';

@@ -1,6 +1,6 @@
-import type { FixCode } from '../recipes/fixCode.ts';
-import { fixTexts as streams } from '../worlds/streams/explanations/failures/fixTexts.ts';
-import { fixTexts as workQueue } from '../worlds/work-queue/explanations/failures/fixTexts.ts';
+import type { FixCode } from '#engine/recipes/fixCode.ts';
+import { fixTexts as streams } from '#worlds/streams/explanations/failures/fixTexts.ts';
+import { fixTexts as workQueue } from '#worlds/work-queue/explanations/failures/fixTexts.ts';
 
 /** The code of the catalogue's fixes that the check proposes too. */
 export const FIX_CODES = {

@@ -1,5 +1,5 @@
-import { formatList } from '../utils/text.ts';
-import { writeVendorValue } from '../vendors/writeValue.ts';
+import { formatList } from '#common/utils/text.ts';
+import { writeVendorValue } from '#engine/vendors/writeValue.ts';
 import { isInVendorRange, toSettings } from './fields.ts';
 import { getKnownValues, hasFailed, type Judgement, judgeRules } from './judgeRules.ts';
 import type { FieldValue, Subject } from './reader/types.ts';

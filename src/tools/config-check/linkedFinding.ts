@@ -1,6 +1,6 @@
-import { isJsonObject, type JsonObject } from '../simulation/scenarios/json.ts';
-import type { Json } from '../simulation/scenarios/types.ts';
-import type { SettingValue } from '../vendors/row.ts';
+import { isJsonObject, type JsonObject } from '#engine/simulation/scenarios/json.ts';
+import type { Json } from '#engine/simulation/scenarios/types.ts';
+import type { SettingValue } from '#engine/vendors/row.ts';
 import { type Facts, type Field, type FieldValue, type Subject, UNNAMED } from './reader/types.ts';
 import { absentValue, isLegalValue, unknownValue } from './reader/values.ts';
 import type { JobTimes, StackCheck } from './rule.ts';

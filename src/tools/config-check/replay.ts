@@ -1,11 +1,11 @@
-import { formatMs } from '../format/duration.ts';
-import { DAY_MS } from '../simulation/scenarios/commands.ts';
-import { checkParameter } from '../simulation/scenarios/parameters.ts';
-import type { Checked, Parameters, Scenario } from '../simulation/scenarios/types.ts';
-import { accept, refuse } from '../simulation/scenarios/validation.ts';
-import { leaderElectionParameters } from '../worlds/leader-election/model/parameters.ts';
-import { streamsParameters } from '../worlds/streams/model/parameters.ts';
-import { workQueueParameters } from '../worlds/work-queue/model/parameters.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { DAY_MS } from '#engine/simulation/scenarios/commands.ts';
+import { checkParameter } from '#engine/simulation/scenarios/parameters.ts';
+import type { Checked, Parameters, Scenario } from '#engine/simulation/scenarios/types.ts';
+import { accept, refuse } from '#engine/simulation/scenarios/validation.ts';
+import { leaderElectionParameters } from '#worlds/leader-election/model/parameters.ts';
+import { streamsParameters } from '#worlds/streams/model/parameters.ts';
+import { workQueueParameters } from '#worlds/work-queue/model/parameters.ts';
 
 export const WORLD_PARAMETERS = {
   streams: streamsParameters,

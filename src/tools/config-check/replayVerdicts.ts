@@ -1,8 +1,8 @@
-import { formatMs } from '../format/duration.ts';
-import { formatCounted } from '../format/format.ts';
-import type { FixCode } from '../recipes/fixCode.ts';
-import type { Evidence } from '../scene/result/evidence.ts';
-import type { MetricId } from '../worlds/registry/metricIds.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import type { FixCode } from '#engine/recipes/fixCode.ts';
+import type { Evidence } from '#engine/scene/result/evidence.ts';
+import type { MetricId } from '#worlds/registry/metricIds.ts';
 import { FAILURES } from './failures.ts';
 import { FIX_CODES } from './fixCodes.ts';
 import type { ReplayKind } from './replayTexts.ts';

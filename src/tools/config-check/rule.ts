@@ -1,6 +1,6 @@
-import { formatDuration, formatExactMs } from '../format/duration.ts';
-import type { FixCode } from '../recipes/fixCode.ts';
-import type { SettingValue } from '../vendors/row.ts';
+import { formatDuration, formatExactMs } from '#common/format/duration.ts';
+import type { FixCode } from '#engine/recipes/fixCode.ts';
+import type { SettingValue } from '#engine/vendors/row.ts';
 import type { Facts, FieldValue, StackKeys } from './reader/types.ts';
 import type { Replay } from './replay.ts';
 import type { Budget, FailureRef } from './types.ts';

@@ -1,5 +1,5 @@
-import type { Parameters } from '../simulation/kernel/types.ts';
-import { formatList } from '../utils/text.ts';
+import { formatList } from '#common/utils/text.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
 import { getKnownValues } from './judgeRules.ts';
 import { writeLinkedFinding } from './linkedFinding.ts';
 import type { FieldValue, Subject } from './reader/types.ts';

@@ -1,5 +1,5 @@
-import { formatList } from '../utils/text.ts';
-import { writeVendorValue } from '../vendors/writeValue.ts';
+import { formatList } from '#common/utils/text.ts';
+import { writeVendorValue } from '#engine/vendors/writeValue.ts';
 import { groupBy } from './reader/groupBy.ts';
 import { type FieldValue, formatPlace, type Subject } from './reader/types.ts';
 import type { Sharer } from './sharedFixes.ts';

@@ -1,4 +1,4 @@
-import type { SettingValue } from '../vendors/row.ts';
+import type { SettingValue } from '#engine/vendors/row.ts';
 import { isInVendorRange } from './fields.ts';
 import { getKnownValues, hasFailed, type Judgement, judgeRules } from './judgeRules.ts';
 import { groupBy } from './reader/groupBy.ts';

@@ -1,4 +1,4 @@
-import type { StackId } from '../vendors/stacks.ts';
+import type { StackId } from '#engine/vendors/stacks.ts';
 import type { JobTimes, StackCheck } from './rule.ts';
 import { clientGo } from './stacks/clientGo.ts';
 import { kafkaJava, kafkaSpring, librdkafka } from './stacks/kafka.ts';

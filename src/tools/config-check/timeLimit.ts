@@ -1,4 +1,4 @@
-import { formatCount } from '../format/format.ts';
+import { formatCount } from '#common/format/format.ts';
 import { type ConfigProblem, type JobTimes, type Outcome, type Settings, time } from './rule.ts';
 
 /** A pass that uses more than this part of its limit is tight. A fix leaves that much room if it can. */

@@ -1,6 +1,6 @@
-import type { PageId } from '../failures/failureTexts.ts';
-import type { FixCode } from '../recipes/fixCode.ts';
-import type { Parameters, Scenario } from '../simulation/scenarios/types.ts';
+import type { PageId } from '#engine/failures/failureTexts.ts';
+import type { FixCode } from '#engine/recipes/fixCode.ts';
+import type { Parameters, Scenario } from '#engine/simulation/scenarios/types.ts';
 import type { Refusal } from './reader/types.ts';
 
 /** An entry in the catalogue of failures. */

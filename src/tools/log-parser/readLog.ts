@@ -1,4 +1,4 @@
-import type { Problem } from '../simulation/scenarios/types.ts';
+import type { Problem } from '#engine/simulation/scenarios/types.ts';
 import { type ImportQuestion, LogParseError, UnknownFormatError } from './file/logParseError.ts';
 import { type OnProgress, scaleProgress } from './file/progress.ts';
 import { describeJoblessLog, hasLogLine, recognizeSystem } from './file/refusals.ts';

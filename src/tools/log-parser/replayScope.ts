@@ -1,4 +1,4 @@
-import { formatCount, formatCounted } from '../format/format.ts';
+import { formatCount, formatCounted } from '#common/format/format.ts';
 import { isOmission } from './formats/omission.ts';
 import type { ImportedLog } from './importLog.ts';
 

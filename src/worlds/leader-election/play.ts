@@ -1,4 +1,4 @@
-import { makeCatalogue } from '../../simulation/scenarios/catalogue.ts';
+import { makeCatalogue } from '#engine/simulation/scenarios/catalogue.ts';
 import { library } from './library/index.ts';
 import { world } from './world.ts';
 

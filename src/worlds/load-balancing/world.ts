@@ -1,8 +1,8 @@
-import { faultPeriodsMetric } from '../../simulation/metrics/faultPeriods.ts';
-import { kernelCommands } from '../../simulation/scenarios/commands.ts';
-import { withMayBreak } from '../../simulation/scenarios/mayBreak.ts';
-import type { CommandDescription, Terms, World } from '../../simulation/scenarios/types.ts';
-import { createPlannedStopCommands } from '../shared/model/plannedStop.ts';
+import { faultPeriodsMetric } from '#engine/simulation/metrics/faultPeriods.ts';
+import { kernelCommands } from '#engine/simulation/scenarios/commands.ts';
+import { withMayBreak } from '#engine/simulation/scenarios/mayBreak.ts';
+import type { CommandDescription, Terms, World } from '#engine/simulation/scenarios/types.ts';
+import { createPlannedStopCommands } from '../common/model/plannedStop.ts';
 import { describeDistributionEntry } from './explanations/eventLog.ts';
 import { distributionCheckers } from './model/invariants/index.ts';
 import { distributionKernelWorld } from './model/kernelWorld.ts';

@@ -1,6 +1,6 @@
-import { faultPeriodsMetric } from '../../simulation/metrics/faultPeriods.ts';
-import { withMayBreak } from '../../simulation/scenarios/mayBreak.ts';
-import type { World } from '../../simulation/scenarios/types.ts';
+import { faultPeriodsMetric } from '#engine/simulation/metrics/faultPeriods.ts';
+import { withMayBreak } from '#engine/simulation/scenarios/mayBreak.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
 import { describeReplicatedQueueEntry } from './explanations/eventLog.ts';
 import { replicatedQueueCommands } from './model/commands.ts';
 import { raftCheckers } from './model/invariants/index.ts';

@@ -1,7 +1,7 @@
-import { exercises as distribution } from '../distribution/teaching/exercises/index.ts';
+import type { Exercise } from '../common/exercises/exercise.ts';
 import { exercises as leaderElection } from '../leader-election/teaching/exercises/index.ts';
-import { exercises as replicatedQueue } from '../replicated-queue/teaching/exercises/index.ts';
-import type { Exercise } from '../shared/exercises/exercise.ts';
+import { exercises as distribution } from '../load-balancing/teaching/exercises/index.ts';
+import { exercises as replicatedQueue } from '../raft/teaching/exercises/index.ts';
 import { exercises as sharedState } from '../shared-state/teaching/exercises/index.ts';
 import { exercises as streams } from '../streams/teaching/exercises/index.ts';
 import { exercises as workQueue } from '../work-queue/teaching/exercises/index.ts';

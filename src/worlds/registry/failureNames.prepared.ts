@@ -1,5 +1,5 @@
-import type { FailureTexts, PageId } from '../../failures/failureTexts.ts';
-import { findPageId } from '../../failures/pageId.ts';
+import type { FailureTexts, PageId } from '#engine/failures/failureTexts.ts';
+import { findPageId } from '#engine/failures/pageId.ts';
 import { failureTextsByWorld } from './failureTexts.ts';
 
 type FailureNames = { readonly [id: string]: { readonly name: string; readonly pageId: PageId | undefined } };

@@ -1,7 +1,7 @@
-import type { FailureTexts } from '../../failures/failureTexts.ts';
-import { failureTexts as distribution } from '../distribution/explanations/failures/texts/index.ts';
+import type { FailureTexts } from '#engine/failures/failureTexts.ts';
 import { failureTexts as leaderElection } from '../leader-election/explanations/failures/texts/index.ts';
-import { failureTexts as replicatedQueue } from '../replicated-queue/explanations/failures/texts/index.ts';
+import { failureTexts as distribution } from '../load-balancing/explanations/failures/texts/index.ts';
+import { failureTexts as replicatedQueue } from '../raft/explanations/failures/texts/index.ts';
 import { failureTexts as sharedState } from '../shared-state/explanations/failures/texts/index.ts';
 import { failureTexts as streams } from '../streams/explanations/failures/texts/index.ts';
 import { failureTexts as workQueue } from '../work-queue/explanations/failures/texts/index.ts';

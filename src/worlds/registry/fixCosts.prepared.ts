@@ -1,4 +1,4 @@
-import { getFirstSentence } from '../../utils/text.ts';
+import { getFirstSentence } from '#common/utils/text.ts';
 import { failureTextsByWorld } from './failureTexts.ts';
 
 /** The main cost of each fix and procedure, by world and id. Evaluated at build time, so that *Why?* doesn't load the pages. */

@@ -1,7 +1,7 @@
-import type { HarmRules } from '../../failures/harmRules.ts';
-import { harmRules as distribution } from '../distribution/explanations/harms.ts';
+import type { HarmRules } from '#engine/failures/harmRules.ts';
 import { harmRules as leaderElection } from '../leader-election/explanations/harms.ts';
-import { harmRules as replicatedQueue } from '../replicated-queue/explanations/harms.ts';
+import { harmRules as distribution } from '../load-balancing/explanations/harms.ts';
+import { harmRules as replicatedQueue } from '../raft/explanations/harms.ts';
 import { harmRules as sharedState } from '../shared-state/explanations/harms.ts';
 import { harmRules as streams } from '../streams/explanations/harms.ts';
 import { harmRules as workQueue } from '../work-queue/explanations/harms.ts';

@@ -1,7 +1,7 @@
-import type { Catalogue } from '../../simulation/scenarios/catalogue.ts';
-import { isJsonObject } from '../../simulation/scenarios/json.ts';
-import { checkScenario } from '../../simulation/scenarios/schema.ts';
-import type { Checked, Json } from '../../simulation/scenarios/types.ts';
+import type { Catalogue } from '#engine/simulation/scenarios/catalogue.ts';
+import { isJsonObject } from '#engine/simulation/scenarios/json.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import type { Checked, Json } from '#engine/simulation/scenarios/types.ts';
 import { resolveWorldId } from './resolveWorldId.ts';
 
 const EMPTY_CATALOGUE: Catalogue = { worlds: [], presets: [] };

@@ -1,7 +1,7 @@
-import type { Lesson } from '../../curriculum/lesson.ts';
-import { lesson as distribution } from '../distribution/teaching/index.ts';
+import type { Lesson } from '#engine/curriculum/lesson.ts';
 import { lesson as leaderElection } from '../leader-election/teaching/index.ts';
-import { lesson as replicatedQueue } from '../replicated-queue/teaching/index.ts';
+import { lesson as distribution } from '../load-balancing/teaching/index.ts';
+import { lesson as replicatedQueue } from '../raft/teaching/index.ts';
 import { lesson as sharedState } from '../shared-state/teaching/index.ts';
 import { lesson as streams } from '../streams/teaching/index.ts';
 import { lesson as workQueue } from '../work-queue/teaching/index.ts';

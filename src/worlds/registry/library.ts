@@ -1,8 +1,8 @@
-import { makeCatalogue } from '../../simulation/scenarios/catalogue.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { library as distribution } from '../distribution/library/index.ts';
+import { makeCatalogue } from '#engine/simulation/scenarios/catalogue.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { library as leaderElection } from '../leader-election/library/index.ts';
-import { library as replicatedQueue } from '../replicated-queue/library/index.ts';
+import { library as distribution } from '../load-balancing/library/index.ts';
+import { library as replicatedQueue } from '../raft/library/index.ts';
 import { library as sharedState } from '../shared-state/library/index.ts';
 import { library as streams } from '../streams/library/index.ts';
 import { library as workQueue } from '../work-queue/library/index.ts';

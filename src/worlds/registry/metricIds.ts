@@ -1,6 +1,6 @@
-import type { DistributionMetricId } from '../distribution/model/metrics/index.ts';
 import type { LeaderElectionMetricId } from '../leader-election/model/metrics/index.ts';
-import type { ReplicatedQueueMetricId } from '../replicated-queue/model/metrics/index.ts';
+import type { DistributionMetricId } from '../load-balancing/model/metrics/index.ts';
+import type { ReplicatedQueueMetricId } from '../raft/model/metrics/index.ts';
 import type { SharedStateMetricId } from '../shared-state/model/metrics/index.ts';
 import type { StreamsMetricId } from '../streams/model/metrics/index.ts';
 import type { WorkQueueMetricId } from '../work-queue/model/metrics/index.ts';

@@ -1,7 +1,7 @@
-import type { Limitation } from '../../simulation/scenarios/types.ts';
-import { notModelled as distribution } from '../distribution/model/notModelled.ts';
+import type { Limitation } from '#engine/simulation/scenarios/types.ts';
 import { notModelled as leaderElection } from '../leader-election/model/notModelled.ts';
-import { notModelled as replicatedQueue } from '../replicated-queue/model/notModelled.ts';
+import { notModelled as distribution } from '../load-balancing/model/notModelled.ts';
+import { notModelled as replicatedQueue } from '../raft/model/notModelled.ts';
 import { notModelled as sharedState } from '../shared-state/model/notModelled.ts';
 import { notModelled as streams } from '../streams/model/notModelled.ts';
 import { notModelled as workQueue } from '../work-queue/model/notModelled.ts';

@@ -1,6 +1,6 @@
-import { refusePreset, refuseWorld } from '../../simulation/scenarios/catalogue.ts';
-import type { Checked } from '../../simulation/scenarios/types.ts';
-import { accept } from '../../simulation/scenarios/validation.ts';
+import { refusePreset, refuseWorld } from '#engine/simulation/scenarios/catalogue.ts';
+import type { Checked } from '#engine/simulation/scenarios/types.ts';
+import { accept } from '#engine/simulation/scenarios/validation.ts';
 import { getWorldIdOfPreset, worldIndex } from './worldIndex.ts';
 
 export const ALL_PRESET_IDS: readonly string[] = worldIndex.flatMap(({ presets }) => presets);

@@ -1,4 +1,4 @@
-import type { RunResult } from '../../simulation/scenarios/runResult.ts';
+import type { RunResult } from '#engine/simulation/scenarios/runResult.ts';
 import type { MetricId } from './metricIds.ts';
 
 /** A metric over the whole run; NaN if it is missing, so that another world's id never passes a check. */

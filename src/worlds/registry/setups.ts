@@ -1,7 +1,7 @@
-import { playgrounds as distribution } from '../distribution/picture/playground.ts';
+import type { Playground } from '../common/picture/playground.ts';
 import { playgrounds as leaderElection } from '../leader-election/picture/playground.ts';
-import { playgrounds as replicatedQueue } from '../replicated-queue/picture/playground.ts';
-import type { Playground } from '../shared/picture/playground.ts';
+import { playgrounds as distribution } from '../load-balancing/picture/playground.ts';
+import { playgrounds as replicatedQueue } from '../raft/picture/playground.ts';
 import { playgrounds as sharedState } from '../shared-state/picture/playground.ts';
 import { playgrounds as streams } from '../streams/picture/playground.ts';
 import { playgrounds as workQueue } from '../work-queue/picture/playground.ts';

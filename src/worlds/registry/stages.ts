@@ -1,7 +1,7 @@
-import type { SceneDescription } from '../../scene/sceneDescription.ts';
-import { stage as distribution } from '../distribution/picture/stage.ts';
+import type { SceneDescription } from '#engine/scene/sceneDescription.ts';
 import { stage as leaderElection } from '../leader-election/picture/stage.ts';
-import { stage as replicatedQueue } from '../replicated-queue/picture/stage.ts';
+import { stage as distribution } from '../load-balancing/picture/stage.ts';
+import { stage as replicatedQueue } from '../raft/picture/stage.ts';
 import { stage as sharedState } from '../shared-state/picture/stage.ts';
 import { stage as streams } from '../streams/picture/stage.ts';
 import { stage as workQueue } from '../work-queue/picture/stage.ts';

@@ -1,7 +1,7 @@
-import type { World } from '../../simulation/scenarios/types.ts';
-import { world as distribution } from '../distribution/world.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
 import { world as leaderElection } from '../leader-election/world.ts';
-import { world as replicatedQueue } from '../replicated-queue/world.ts';
+import { world as distribution } from '../load-balancing/world.ts';
+import { world as replicatedQueue } from '../raft/world.ts';
 import { world as sharedState } from '../shared-state/world.ts';
 import { world as streams } from '../streams/world.ts';
 import { world as workQueue } from '../work-queue/world.ts';

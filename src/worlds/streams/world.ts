@@ -1,9 +1,9 @@
-import type { CommandOf } from '../../simulation/kernel/types.ts';
-import { faultPeriodsMetric } from '../../simulation/metrics/faultPeriods.ts';
-import { forMs } from '../../simulation/scenarios/commands.ts';
-import { withMayBreak } from '../../simulation/scenarios/mayBreak.ts';
-import type { CommandDescription, World } from '../../simulation/scenarios/types.ts';
-import { createPlannedStopCommands } from '../shared/model/plannedStop.ts';
+import type { CommandOf } from '#engine/simulation/kernel/types.ts';
+import { faultPeriodsMetric } from '#engine/simulation/metrics/faultPeriods.ts';
+import { forMs } from '#engine/simulation/scenarios/commands.ts';
+import { withMayBreak } from '#engine/simulation/scenarios/mayBreak.ts';
+import type { CommandDescription, World } from '#engine/simulation/scenarios/types.ts';
+import { createPlannedStopCommands } from '../common/model/plannedStop.ts';
 import { describeStreamsEntry } from './explanations/eventLog.ts';
 import { streamsCheckers } from './model/invariants/index.ts';
 import { streamsKernelWorld } from './model/kernelWorld.ts';

@@ -1,8 +1,8 @@
 import { BlobSource, Input, MP4 } from 'mediabunny';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { createClipRenderer } from '../../../src/features/share/clip/clipRenderer.ts';
-import { encodeMp4 } from '../../../src/features/share/clip/mp4.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
+import { createClipRenderer } from '#page/features/share/clip/clipRenderer.ts';
+import { encodeMp4 } from '#page/features/share/clip/mp4.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
 /** A clip that starts at the end of its run only holds the last frame, for a second. */
 const FRAMES = 30;

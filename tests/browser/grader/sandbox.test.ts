@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { runCode } from '../../../src/features/exercises/runCode.ts';
-import { fetchEngine } from '../../../src/grader/engine.ts';
-import type { CodeEvent } from '../../../src/grader/messages.ts';
-import { afterFailure } from '../../../src/worlds/work-queue/teaching/exercises/afterFailure/index.ts';
+import { runCode } from '#page/features/exercises/runCode.ts';
+import { fetchEngine } from '#runs/grader/engine.ts';
+import type { CodeEvent } from '#runs/grader/messages.ts';
+import { afterFailure } from '#worlds/work-queue/teaching/exercises/afterFailure/index.ts';
 import { evaluateRuleBody, HOSTILE_RULES } from '../../support/hostileRules.ts';
 
 describe('the sandbox in the browser', () => {

@@ -1,7 +1,7 @@
-import { writeLink } from '../../../src/simulation/scenarios/link.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { checkConfig, createInput } from '../../config-check/configs.ts';
+import { writeLink } from '#engine/simulation/scenarios/link.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { button, expect, PHONE, test, waitForIdle } from '../../support/journey.ts';
+import { checkConfig, createInput } from '../../tools/config-check/configs.ts';
 
 const SERVERLESS = 'provider: {name: aws}\nfunctions:\n  render:\n    events:\n      - sqs: arn:aws:sqs:invoices\n';
 

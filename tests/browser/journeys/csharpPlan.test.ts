@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright';
-import { lessonDefaults } from '../../../src/worlds/registry/workshops/lessonDefaults.prepared.ts';
+import { lessonDefaults } from '#worlds/registry/workshops/lessonDefaults.prepared.ts';
 import {
   button,
   expect,

@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Page } from 'playwright';
 import { onTestFinished } from 'vitest';
-import { getTestsKey } from '../../../src/state/ownTests.ts';
-import { findProgram } from '../../../src/worlds/registry/programs.ts';
+import { getTestsKey } from '#page/state/ownTests.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import {
   button,
   expect,

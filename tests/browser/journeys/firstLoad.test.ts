@@ -4,10 +4,10 @@ import { gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright';
 import type { Manifest } from 'vite';
 import { inject } from 'vitest';
-import { WORLD_IDS } from '../../../src/worlds/registry/ids.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { programs } from '../../../src/worlds/registry/programs.ts';
-import { TOURS } from '../../../src/worlds/registry/tours.ts';
+import { WORLD_IDS } from '#worlds/registry/ids.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { programs } from '#worlds/registry/programs.ts';
+import { TOURS } from '#worlds/registry/tours.ts';
 import { expect, getPositionMicros, LAPTOP, newDevice, play, test, waitUntilPlayable } from '../../support/journey.ts';
 
 /*

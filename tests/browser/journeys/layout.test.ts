@@ -1,5 +1,5 @@
 import type { Page, ViewportSize } from 'playwright';
-import { type Box, overlap } from '../../../src/scene/parts/box.ts';
+import { type Box, overlap } from '#engine/scene/parts/box.ts';
 import { fastForwardTo } from '../../support/frameClock.ts';
 import {
   action,

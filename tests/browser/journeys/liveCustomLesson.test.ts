@@ -1,4 +1,4 @@
-import { linkToLesson } from '../../../src/simulation/scenarios/customLesson.ts';
+import { linkToLesson } from '#engine/simulation/scenarios/customLesson.ts';
 import { button, expect, panel, waitForIdle, waitUntilPlayable } from '../../support/journey.ts';
 import { expectSameRun, liveTest as test } from '../../support/liveSession.ts';
 

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright';
-import { deriveSessionName } from '../../../src/cli/live/guards.ts';
+import { deriveSessionName } from '#cli/live/guards.ts';
 import { button, expect, LAPTOP, waitUntilPlayable } from '../../support/journey.ts';
 import { SECRET } from '../../support/liveServer.ts';
 import { expectSameRun, liveTest } from '../../support/liveSession.ts';

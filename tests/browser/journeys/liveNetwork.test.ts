@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { Page } from 'playwright';
 import { inject, onTestFinished } from 'vitest';
-import { deriveNotesKey } from '../../../src/cli/live/guards.ts';
-import { createPageHandlers } from '../../../src/cli/live/staticFiles.ts';
+import { deriveNotesKey } from '#cli/live/guards.ts';
+import { createPageHandlers } from '#cli/live/staticFiles.ts';
 import {
   action,
   expect,

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Page } from 'playwright';
-import { listEdits } from '../../../src/features/programs/edits.ts';
-import { workerProgram as worker } from '../../../src/worlds/work-queue/teaching/program/program.ts';
+import { listEdits } from '#page/features/programs/edits.ts';
+import { workerProgram as worker } from '#worlds/work-queue/teaching/program/program.ts';
 import {
   button,
   expect,

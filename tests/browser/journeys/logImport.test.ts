@@ -1,4 +1,4 @@
-import { draw } from '../../../src/simulation/kernel/random.ts';
+import { draw } from '#engine/simulation/kernel/random.ts';
 import {
   button,
   chooseFromMenu,
@@ -71,7 +71,7 @@ test('an imported queue log replays, and its names are never stored or shared', 
 
 test('what a log shows leads the dialog, the run and its answers, also after a reload', async ({ open }) => {
   const { page } = await open('#/import');
-  await page.locator('input[type=file]').first().setInputFiles('tests/log-parser/diagnoses/ran-twice.csv');
+  await page.locator('input[type=file]').first().setInputFiles('tests/tools/log-parser/diagnoses/ran-twice.csv');
   await page.getByRole('dialog').getByText('m2').first().waitFor();
   await button(page, 'Replay').click();
   await pause(page);

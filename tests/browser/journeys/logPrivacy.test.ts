@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright';
-import { extractLinkFromPng } from '../../../src/features/share/pictureLink.ts';
+import { extractLinkFromPng } from '#page/features/share/pictureLink.ts';
 import {
   button,
   chooseFromMenu,

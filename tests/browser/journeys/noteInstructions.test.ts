@@ -1,5 +1,5 @@
 import type { Page } from 'playwright';
-import { workshops } from '../../curriculum/support/workshops.ts';
+import { workshops } from '../../engine/curriculum/support/workshops.ts';
 import { button, expect, PROJECTOR, panel, pressProcess, primaryButton } from '../../support/journey.ts';
 import { liveTest as test } from '../../support/liveSession.ts';
 

@@ -47,7 +47,7 @@ const withCheckedSources = (project: TempProject) =>
     .write('biome.json', '{ "files": { "includes": ["answer.ts"] }, "formatter": { "enabled": false } }')
     .write('knip.json', '{ "entry": ["answer.ts"], "project": ["src/**"], "include": ["files"], "vitest": false }')
     .write('answer.ts', "export { answer } from './src/utils/answer.js';\n")
-    .write('src/utils/answer.ts', 'export const answer = 42;\n');
+    .write('src/common/utils/answer.ts', 'export const answer = 42;\n');
 
 /** Runs a script that must succeed, and returns its output. */
 async function run(project: TempProject, script: string, args: readonly string[] = [], env = {}): Promise<string> {
@@ -123,7 +123,7 @@ const SMOKE_TESTS: { readonly [script: string]: () => Promise<void> } = {
 
   async 'test:slow'() {
     const project = withCheckedSources(withVitestProjects(new TempProject()));
-    expect(await project.write('src/utils/unused.ts', 'export {};\n').npm(['run', 'test:slow'])).toEqual({
+    expect(await project.write('src/common/utils/unused.ts', 'export {};\n').npm(['run', 'test:slow'])).toEqual({
       status: 1,
       output: expect.stringMatching(/unused\.ts.*Failed: unused code/s),
     });
@@ -210,8 +210,8 @@ const SMOKE_TESTS: { readonly [script: string]: () => Promise<void> } = {
     project.write('bench/answers.ts', `import '../src/added.ts';\n${project.read('bench/answers.ts')}`);
     // A field that the baseline doesn't have is no difference.
     project.write(
-      'src/analysis/run.ts',
-      project.read('src/analysis/run.ts').replace('final: { processes', 'final: { added: 1, processes'),
+      'src/runs/analysis/run.ts',
+      project.read('src/runs/analysis/run.ts').replace('final: { processes', 'final: { added: 1, processes'),
     );
     const output = await run(project, 'bench', ['against', 'HEAD', '--seeds', '1', '--only', 'naive']);
     expect(output).toMatch(/1 runs of 1 scenarios.*only one side has: work-queue.final.added.*all equal/s);

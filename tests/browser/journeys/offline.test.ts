@@ -96,7 +96,7 @@ test('offline, the search leads to a failure’s page, and Workshop 4 to the lab
   await page.getByRole('link', { name: 'Do it to a real etcd' }).click();
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Download etcd-lab').click()]);
   expect(download.suggestedFilename()).toBe('etcd-lab.sh');
-  expect(readFileSync(await download.path(), 'utf8')).toBe(readFileSync('src/app/pages/lab/etcd-lab.sh', 'utf8'));
+  expect(readFileSync(await download.path(), 'utf8')).toBe(readFileSync('src/page/app/pages/lab/etcd-lab.sh', 'utf8'));
 
   const surprise = page.getByText('The write that timed out is there after all.');
   await expectAbsent(surprise.filter({ visible: true }));

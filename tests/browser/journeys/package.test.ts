@@ -6,11 +6,11 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, inject, onTestFinished, test } from 'vitest';
+import { nodeThreads } from '#cli/build/gradingPool.ts';
+import { packageVersion } from '#common/package/packageFile.prepared.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
+import { afterFailure } from '#worlds/work-queue/teaching/exercises/afterFailure/index.ts';
 import { version } from '../../../package.json';
-import { nodeThreads } from '../../../src/cli/build/gradingPool.ts';
-import { packageVersion } from '../../../src/package/packageFile.prepared.ts';
-import { findProgram } from '../../../src/worlds/registry/programs.ts';
-import { afterFailure } from '../../../src/worlds/work-queue/teaching/exercises/afterFailure/index.ts';
 import { findFreePort } from '../../support/freePort.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');

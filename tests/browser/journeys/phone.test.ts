@@ -1,5 +1,5 @@
 import type { Locator, Page } from 'playwright';
-import { overlap } from '../../../src/scene/parts/box.ts';
+import { overlap } from '#engine/scene/parts/box.ts';
 import { fastForwardTo } from '../../support/frameClock.ts';
 import {
   button,

@@ -1,8 +1,8 @@
 import type { BrowserContextOptions, Page } from 'playwright';
 import { describe } from 'vitest';
-import { readLink } from '../../../src/simulation/scenarios/link.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { electionsDares } from '../../../src/worlds/replicated-queue/picture/setups/dares.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { electionsDares } from '#worlds/raft/picture/setups/dares.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { fastForwardTo, fastForwardUntil, restoreFrameRate } from '../../support/frameClock.ts';
 import {
   button,

@@ -1,8 +1,8 @@
 import type { Page } from 'playwright';
-import { getForWorld } from '../../../src/worlds/registry/ids.ts';
-import { lessons } from '../../../src/worlds/registry/lessons.ts';
-import { PLAYGROUNDS } from '../../../src/worlds/registry/playgrounds.ts';
-import { playgrounds } from '../../../src/worlds/replicated-queue/picture/playground.ts';
+import { playgrounds } from '#worlds/raft/picture/playground.ts';
+import { getForWorld } from '#worlds/registry/ids.ts';
+import { lessons } from '#worlds/registry/lessons.ts';
+import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
 import { fastForwardUntil } from '../../support/frameClock.ts';
 import {
   button,

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { strFromU8, unzipSync } from 'fflate';
 import type { Page } from 'playwright';
-import { listEdits } from '../../../src/features/programs/edits.ts';
-import { programs } from '../../../src/worlds/registry/programs.ts';
+import { listEdits } from '#page/features/programs/edits.ts';
+import { programs } from '#worlds/registry/programs.ts';
 import {
   button,
   expect,

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright';
-import type { Step } from '../../../src/curriculum/step.ts';
-import { workshops } from '../../curriculum/support/workshops.ts';
+import type { Step } from '#engine/curriculum/step.ts';
+import { workshops } from '../../engine/curriculum/support/workshops.ts';
 import { button, expect, goTo, PROJECTOR, test, waitForIdle } from '../../support/journey.ts';
 import { findClippedContent } from '../../support/layoutFaults.ts';
 import { liveTest } from '../../support/liveSession.ts';

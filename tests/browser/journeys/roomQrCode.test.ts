@@ -1,6 +1,6 @@
 import type { Page } from 'playwright';
-import { linkToLesson } from '../../../src/simulation/scenarios/customLesson.ts';
-import released from '../../simulation/scenarios/links/lessons/1.5.0.json' with { type: 'json' };
+import { linkToLesson } from '#engine/simulation/scenarios/customLesson.ts';
+import released from '../../engine/simulation/scenarios/links/lessons/1.5.0.json' with { type: 'json' };
 import { button, expect, menuItem, PHONE, PROJECTOR, test } from '../../support/journey.ts';
 import { expectLargeQrCode } from '../../support/qrDialog.ts';
 

@@ -1,5 +1,5 @@
-import { lessonDefaults } from '../../../src/worlds/registry/workshops/lessonDefaults.prepared.ts';
-import { deliverAJobTwice } from '../../../src/worlds/work-queue/teaching/goals.ts';
+import { lessonDefaults } from '#worlds/registry/workshops/lessonDefaults.prepared.ts';
+import { deliverAJobTwice } from '#worlds/work-queue/teaching/goals.ts';
 import { expect, test } from '../../support/journey.ts';
 
 for (const { id } of lessonDefaults)

@@ -1,9 +1,9 @@
 import type { Page } from 'playwright';
-import { isPlayed, type ProgramStep } from '../../../src/curriculum/step.ts';
-import { listEdits } from '../../../src/features/programs/edits.ts';
-import { programs } from '../../../src/worlds/registry/programs.ts';
-import { getPreset } from '../../curriculum/support/library.ts';
-import { workshops } from '../../curriculum/support/workshops.ts';
+import { isPlayed, type ProgramStep } from '#engine/curriculum/step.ts';
+import { listEdits } from '#page/features/programs/edits.ts';
+import { programs } from '#worlds/registry/programs.ts';
+import { getPreset } from '../../engine/curriculum/support/library.ts';
+import { workshops } from '../../engine/curriculum/support/workshops.ts';
 import { CORE_IDEAS, PROGRAM_IDEAS } from '../../support/coreIdeas.ts';
 import { fastForwardTo, fastForwardUntil } from '../../support/frameClock.ts';
 import {

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { RUN_PATH, type RunRequest } from '../../../src/grader/programs/servedFile.ts';
-import { findProgram } from '../../../src/worlds/registry/programs.ts';
+import { RUN_PATH, type RunRequest } from '#runs/grader/programs/servedFile.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import {
   button,
   expect,

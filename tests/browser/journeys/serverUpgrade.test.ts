@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright';
 import { onTestFinished } from 'vitest';
-import { readBuildId } from '../../../src/cli/live/staticFiles.ts';
+import { readBuildId } from '#cli/live/staticFiles.ts';
 import { expect } from '../../support/journey.ts';
 import { killLiveServer, startTestLiveServer } from '../../support/liveServer.ts';
 import { type Host, OFFLINE_NOTICE, test } from '../../support/staticHost.ts';

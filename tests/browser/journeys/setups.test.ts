@@ -1,11 +1,11 @@
 import type { Locator, Page } from 'playwright';
 import { describe } from 'vitest';
-import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { createLink } from '../../../src/state/links.ts';
-import type { Theme } from '../../../src/ui/theme.ts';
-import { readCases } from '../../dares/cases.ts';
-import { playSetup } from '../../dares/playSetup.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { createLink } from '#page/state/links.ts';
+import type { Theme } from '#page/ui/theme.ts';
+import { readCases } from '../../runs/dares/cases.ts';
+import { playSetup } from '../../runs/dares/playSetup.ts';
 import { fastForwardTo, fastForwardUntil } from '../../support/frameClock.ts';
 import {
   button,

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { BrowserContext, Page } from 'playwright';
 import { inject } from 'vitest';
+import { worldIndex } from '#worlds/registry/worldIndex.ts';
 import { ONE_FILE, oneFile, withOneFile } from '../../../scripts/packaging/oneFile.ts';
-import { worldIndex } from '../../../src/worlds/registry/worldIndex.ts';
 import {
   button,
   expect,

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { overlap } from '../../../src/scene/parts/box.ts';
-import { findProgram } from '../../../src/worlds/registry/programs.ts';
+import { overlap } from '#engine/scene/parts/box.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import { button, goTo, LAPTOP, PHONE, PROJECTOR, panel, primaryButton, test } from '../../support/journey.ts';
 
 test.for([

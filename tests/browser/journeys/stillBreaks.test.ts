@@ -1,7 +1,7 @@
 import type { Page } from 'playwright';
-import { getPlanKeys } from '../../../src/curriculum/plan.ts';
-import { getPlanSteps } from '../../../src/curriculum/resolvePlan.ts';
-import { workshop } from '../../../src/worlds/leader-election/teaching/workshop.ts';
+import { getPlanKeys } from '#engine/curriculum/plan.ts';
+import { getPlanSteps } from '#engine/curriculum/resolvePlan.ts';
+import { workshop } from '#worlds/leader-election/teaching/workshop.ts';
 import { button, expect, expectAbsent, LAPTOP, PHONE, primaryButton, test } from '../../support/journey.ts';
 
 const STILL = { reducedMotion: 'reduce' } as const;

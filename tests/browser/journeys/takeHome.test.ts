@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright';
 import { inject } from 'vitest';
-import { workerProgram as worker } from '../../../src/worlds/work-queue/teaching/program/program.ts';
+import { workerProgram as worker } from '#worlds/work-queue/teaching/program/program.ts';
 import {
   button,
   dropFileOnPage,

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright';
-import { TOURS } from '../../../src/worlds/registry/tours.ts';
+import { TOURS } from '#worlds/registry/tours.ts';
 import {
   button,
   expect,

@@ -1,12 +1,12 @@
 import type { Page } from 'playwright';
-import { narrate } from '../../../src/analysis/narrate.ts';
-import { getMetricValues, startRun } from '../../../src/analysis/run.ts';
-import { msToMicros } from '../../../src/simulation/kernel/time.ts';
-import { isOnCall } from '../../../src/simulation/scenarios/onCall.ts';
-import { isPlaygroundPreset } from '../../../src/simulation/scenarios/playgroundPreset.ts';
-import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { isRound } from '../../../src/state/gameRound.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
+import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { isRound } from '#page/state/gameRound.ts';
+import { narrate } from '#runs/analysis/narrate.ts';
+import { getMetricValues, startRun } from '#runs/analysis/run.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import {
   button,
   expect,

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright';
-import type { Json } from '../../../src/simulation/kernel/types.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
 import { HOSTILE_RULES } from '../../support/hostileRules.ts';
 import { button, expect, expectAbsent, freezeClock, LAPTOP, test } from '../../support/journey.ts';
 

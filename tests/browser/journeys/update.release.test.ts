@@ -29,7 +29,7 @@ const olderBuild = join(checkout, 'dist');
 beforeAll(() => {
   for (const path of SOURCES) cpSync(join(ROOT, path), join(checkout, path), { recursive: true });
   symlinkSync(join(ROOT, 'node_modules'), join(checkout, 'node_modules'), 'junction');
-  const routes = join(checkout, 'src/state/route.ts');
+  const routes = join(checkout, 'src/page/state/route.ts');
   writeFileSync(routes, readFileSync(routes, 'utf8').replace("case 'reading':", ''));
   build(olderBuild, checkout);
 });

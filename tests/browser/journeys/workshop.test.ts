@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright';
-import { getLessonPath } from '../../../src/curriculum/lessonPath.ts';
-import { workshop } from '../../../src/worlds/work-queue/teaching/workshop.ts';
+import { getLessonPath } from '#engine/curriculum/lessonPath.ts';
+import { workshop } from '#worlds/work-queue/teaching/workshop.ts';
 import { button, expect, expectAbsent, LAPTOP, PHONE, panel, primaryButton, showTools } from '../../support/journey.ts';
 import { expectSameRun, getRunFingerprint, liveTest as test } from '../../support/liveSession.ts';
 

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright';
-import { workerProgram as worker } from '../../../src/worlds/work-queue/teaching/program/program.ts';
+import { workerProgram as worker } from '#worlds/work-queue/teaching/program/program.ts';
 import {
   button,
   expect,

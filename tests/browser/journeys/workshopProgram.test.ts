@@ -1,5 +1,5 @@
 import type { Page } from 'playwright';
-import { programs } from '../../../src/worlds/registry/programs.ts';
+import { programs } from '#worlds/registry/programs.ts';
 import {
   button,
   expect,

@@ -2,9 +2,9 @@ import { flushSync } from 'react-dom';
 import { createRoot, type Root } from 'react-dom/client';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { page } from 'vitest/browser';
-import { type AnchorSide, Menu } from '../../../src/ui/index.ts';
-import '../../../src/ui/tokens.css';
-import '../../../src/ui/base.css';
+import { type AnchorSide, Menu } from '#page/ui/index.ts';
+import '#page/ui/tokens.css';
+import '#page/ui/base.css';
 
 const SIDES: readonly AnchorSide[] = ['right', 'left', 'bottom', 'top'];
 let root: Root;

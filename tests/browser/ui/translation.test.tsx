@@ -3,7 +3,7 @@ import { Fragment, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { afterAll, expect, test } from 'vitest';
-import { watchForTranslation } from '../../../src/ui/translation.ts';
+import { watchForTranslation } from '#page/ui/translation.ts';
 import { translatePage } from '../../support/translator.ts';
 
 const descriptors = Object.getOwnPropertyDescriptors(Node.prototype);

@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest';
-import { formatMoment, formatPlaybackClock, formatRunningSeconds, formatTime } from '../../src/format/clock.ts';
+import { formatMoment, formatPlaybackClock, formatRunningSeconds, formatTime } from '#common/format/clock.ts';
 
 test.each([
   { micros: 1_999_999, speed: 1, text: '1.9 s' },

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { formatDuration, formatExactMs, formatMs, formatMsInWords, formatMsPair } from '../../src/format/duration.ts';
-import { parseDurationMs } from '../../src/format/parseDuration.ts';
+import { formatDuration, formatExactMs, formatMs, formatMsInWords, formatMsPair } from '#common/format/duration.ts';
+import { parseDurationMs } from '#common/format/parseDuration.ts';
 
 const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;

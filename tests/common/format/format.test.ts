@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { formatCount, formatNumber, formatRate, formatShare } from '../../src/format/format.ts';
+import { formatCount, formatNumber, formatRate, formatShare } from '#common/format/format.ts';
 
 describe('counts, rates and shares', () => {
   it('groups thousands', () => {

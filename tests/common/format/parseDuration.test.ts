@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { formatDuration } from '../../src/format/duration.ts';
-import { parseDurationMs } from '../../src/format/parseDuration.ts';
+import { formatDuration } from '#common/format/duration.ts';
+import { parseDurationMs } from '#common/format/parseDuration.ts';
 
 test.each([
   ['250', 250],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatSpokenTime, spellOut } from '../../src/format/spoken.ts';
+import { formatSpokenTime, spellOut } from '#common/format/spoken.ts';
 
 test.each([
   [0, '0 seconds'],

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { decodeConfig } from '../../src/config-check/reader/decode.ts';
-import { decodeLogText } from '../../src/log-parser/file/text.ts';
+import { decodeConfig } from '#tools/config-check/reader/decode.ts';
+import { decodeLogText } from '#tools/log-parser/file/text.ts';
 
 const join = (...parts: readonly (string | Uint8Array | readonly number[])[]) =>
   Buffer.concat(parts.map((part) => Buffer.from(part as string)));

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { beginWork, createWorkFlag, reportPendingWork, trackWork } from '../../src/utils/pendingWork.ts';
+import { beginWork, createWorkFlag, reportPendingWork, trackWork } from '#common/utils/pendingWork.ts';
 
 let isPending = false;
 // Test files share this module, but only the page's entry point uses the kind `start`.

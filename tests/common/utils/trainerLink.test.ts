@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findSecretFragment, redactSecrets } from '../../src/utils/trainerLink.ts';
+import { findSecretFragment, redactSecrets } from '#common/utils/trainerLink.ts';
 
 test.each(['#lead=s3-_x', '#/lead=s3-_x', '#LEAD%3Ds3-_x', '#/play?s=naive#lead=s3-_x', '#/%23lead=s3-_x.'])(
   'finds and redacts the secret in %s',

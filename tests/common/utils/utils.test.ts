@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { clamp, sum, sumBy } from '../../src/utils/math.ts';
-import { capitalize, escapeHtml, formatList, toSentenceCase, uncapitalize } from '../../src/utils/text.ts';
-import { isObject, isSameList, tryParseJson } from '../../src/utils/values.ts';
+import { clamp, sum, sumBy } from '#common/utils/math.ts';
+import { capitalize, escapeHtml, formatList, toSentenceCase, uncapitalize } from '#common/utils/text.ts';
+import { isObject, isSameList, tryParseJson } from '#common/utils/values.ts';
 
 test('only the first letter changes case', () => {
   expect(['an SQS queue', ''].map(capitalize)).toEqual(['An SQS queue', '']);

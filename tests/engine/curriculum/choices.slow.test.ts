@@ -1,9 +1,9 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { getReplacedRuns, isPlayed } from '../../src/curriculum/step.ts';
-import { findFix } from '../../src/curriculum/verdict.ts';
-import { getWrongFixScenario } from '../../src/features/lessons/stepRun.ts';
-import { playToVerdict } from '../../src/features/session/playToVerdict.ts';
-import { loadCatalogue } from '../../src/state/catalogues.ts';
+import { getReplacedRuns, isPlayed } from '#engine/curriculum/step.ts';
+import { findFix } from '#engine/curriculum/verdict.ts';
+import { getWrongFixScenario } from '#page/features/lessons/stepRun.ts';
+import { playToVerdict } from '#page/features/session/playToVerdict.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
 import { getPreset, getPresetWorld } from './support/library.ts';
 import { findPreset } from './support/playToVerdict.ts';
 import { getProse, render, workshops } from './support/workshops.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isPlayed } from '../../src/curriculum/step.ts';
+import { isPlayed } from '#engine/curriculum/step.ts';
 import { getNodes, getStepTexts, getVerdictTexts, render, workshops } from './support/workshops.ts';
 
 /** Terms with a concept entry. */

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { getLessonPath } from '../../src/curriculum/lessonPath.ts';
-import { PLAN_LENGTHS } from '../../src/curriculum/plan.ts';
-import { getPlanSteps, resolvePlan } from '../../src/curriculum/resolvePlan.ts';
-import { getSchedule } from '../../src/curriculum/schedule.ts';
-import { isExercise } from '../../src/curriculum/step.ts';
-import { sum } from '../../src/utils/math.ts';
+import { sum } from '#common/utils/math.ts';
+import { getLessonPath } from '#engine/curriculum/lessonPath.ts';
+import { PLAN_LENGTHS } from '#engine/curriculum/plan.ts';
+import { getPlanSteps, resolvePlan } from '#engine/curriculum/resolvePlan.ts';
+import { getSchedule } from '#engine/curriculum/schedule.ts';
+import { isExercise } from '#engine/curriculum/step.ts';
 import { workshops } from './support/workshops.ts';
 
 describe.each(workshops)('$lesson.id in C#', ({ content, path, placed }) => {

@@ -1,11 +1,11 @@
 import { beforeAll, expect, it } from 'vitest';
-import { getGoalRule } from '../../src/features/lessons/goalAttempt.ts';
-import { getWrongFixScenario } from '../../src/features/lessons/stepRun.ts';
-import { loadCatalogue } from '../../src/state/catalogues.ts';
-import { getLoaders } from '../../src/worlds/registry/loaders.ts';
-import { deployWithoutRebalances } from '../../src/worlds/streams/teaching/choices.ts';
-import { drawLegibly, getTexts, getWords } from '../support/legibleResult.ts';
-import { getStill } from '../support/stills.ts';
+import { getGoalRule } from '#page/features/lessons/goalAttempt.ts';
+import { getWrongFixScenario } from '#page/features/lessons/stepRun.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { getLoaders } from '#worlds/registry/loaders.ts';
+import { deployWithoutRebalances } from '#worlds/streams/teaching/choices.ts';
+import { drawLegibly, getTexts, getWords } from '../../support/legibleResult.ts';
+import { getStill } from '../../support/stills.ts';
 import type { Press } from './support/goalAttempts.ts';
 import { getPreset, getPresetWorld } from './support/library.ts';
 import { playGoal } from './support/playGoal.ts';

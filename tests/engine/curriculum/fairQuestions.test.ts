@@ -1,7 +1,7 @@
 import { stemmer } from 'stemmer';
 import { expect, it } from 'vitest';
-import { getOptions } from '../../src/curriculum/choice.ts';
-import { isPlayed, type Step } from '../../src/curriculum/step.ts';
+import { getOptions } from '#engine/curriculum/choice.ts';
+import { isPlayed, type Step } from '#engine/curriculum/step.ts';
 import { getPreset } from './support/library.ts';
 import { workshops } from './support/workshops.ts';
 

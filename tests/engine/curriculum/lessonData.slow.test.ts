@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { textFields } from '../../src/worlds/registry/workshops/textFields.prepared.ts';
+import { textFields } from '#worlds/registry/workshops/textFields.prepared.ts';
 import releasedFields from './fields-1.0.0.json' with { type: 'json' };
 import { lessonData } from './support/lessonData.ts';
 import { presetIds } from './support/library.ts';

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { getSchedule } from '../../src/curriculum/schedule.ts';
-import { getStages } from '../../src/curriculum/stages.ts';
-import { isPlayed, type ReadStep, type Step } from '../../src/curriculum/step.ts';
-import { getTaughtFixes } from '../../src/curriculum/takeaways.ts';
-import { sumBy } from '../../src/utils/math.ts';
-import { getForWorld } from '../../src/worlds/registry/ids.ts';
-import { PLAYGROUNDS } from '../../src/worlds/registry/playgrounds.ts';
-import { programList } from '../../src/worlds/registry/workshops/programList.prepared.ts';
-import { OPTIONAL_IDEAS } from '../support/coreIdeas.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { getSchedule } from '#engine/curriculum/schedule.ts';
+import { getStages } from '#engine/curriculum/stages.ts';
+import { isPlayed, type ReadStep, type Step } from '#engine/curriculum/step.ts';
+import { getTaughtFixes } from '#engine/curriculum/takeaways.ts';
+import { getForWorld } from '#worlds/registry/ids.ts';
+import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
+import { programList } from '#worlds/registry/workshops/programList.prepared.ts';
+import { OPTIONAL_IDEAS } from '../../support/coreIdeas.ts';
 import { workshops } from './support/workshops.ts';
 
 const MAX_STEPS = 18;

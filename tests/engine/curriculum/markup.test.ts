@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type InlineNode, markupToPlainText, parseMarkup } from '../../src/curriculum/markup.ts';
+import { type InlineNode, markupToPlainText, parseMarkup } from '#engine/curriculum/markup.ts';
 
 const parseLine = (text: string) => {
   const [block] = parseMarkup(text);

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { getOptions } from '../../src/curriculum/choice.ts';
-import { FIX_LABEL, type PlacedStep } from '../../src/curriculum/lessonPath.ts';
-import { isPlayed } from '../../src/curriculum/step.ts';
-import { canBePlayground } from '../../src/playback/playground.ts';
+import { getOptions } from '#engine/curriculum/choice.ts';
+import { FIX_LABEL, type PlacedStep } from '#engine/curriculum/lessonPath.ts';
+import { isPlayed } from '#engine/curriculum/step.ts';
+import { canBePlayground } from '#runs/playback/playground.ts';
 import { getPreset } from './support/library.ts';
 import { workshops } from './support/workshops.ts';
 

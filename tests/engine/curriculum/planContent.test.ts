@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { formatChecklist } from '../../src/curriculum/checklist.ts';
-import { getLessonPath } from '../../src/curriculum/lessonPath.ts';
-import { resolvePlan } from '../../src/curriculum/resolvePlan.ts';
-import type { ReadStep, Step } from '../../src/curriculum/step.ts';
-import { getTaughtFixes } from '../../src/curriculum/takeaways.ts';
-import type { WorkshopContent } from '../../src/curriculum/workshop.ts';
-import { sumBy } from '../../src/utils/math.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { formatChecklist } from '#engine/curriculum/checklist.ts';
+import { getLessonPath } from '#engine/curriculum/lessonPath.ts';
+import { resolvePlan } from '#engine/curriculum/resolvePlan.ts';
+import type { ReadStep, Step } from '#engine/curriculum/step.ts';
+import { getTaughtFixes } from '#engine/curriculum/takeaways.ts';
+import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
 import { getStepTexts, workshops } from './support/workshops.ts';
 
 /** A short plan fills at least this share of its slot. */

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { getPreviewInput } from '../../src/curriculum/preview.ts';
-import type { Step } from '../../src/curriculum/step.ts';
-import { playInLoop } from '../../src/playback/loop.ts';
-import { createSession } from '../../src/playback/session.ts';
-import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { getPreviewInput } from '#engine/curriculum/preview.ts';
+import type { Step } from '#engine/curriculum/step.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import { playInLoop } from '#runs/playback/loop.ts';
+import { createSession } from '#runs/playback/session.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { getPreset, getPresetWorld } from './support/library.ts';
 import { workshops } from './support/workshops.ts';
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import type { ProgramStep } from '../../src/curriculum/step.ts';
-import { getLevelScenario, runProgram } from '../../src/grader/programs/levels.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { programs } from '../../src/worlds/registry/programs.ts';
-import { listPlayableLevels } from '../../src/worlds/shared/programs/program.ts';
-import { compile } from '../programs/support.ts';
+import type { ProgramStep } from '#engine/curriculum/step.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { getLevelScenario, runProgram } from '#runs/grader/programs/levels.ts';
+import { listPlayableLevels } from '#worlds/common/programs/program.ts';
+import { programs } from '#worlds/registry/programs.ts';
+import { compile } from '../../programs/support.ts';
 import { workshops } from './support/workshops.ts';
 
 /* The runs behind the texts and notes of the steps `starter` and `break-it`. */

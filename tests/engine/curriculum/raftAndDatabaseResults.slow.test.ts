@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { getMetricValues, startRun } from '../../src/analysis/run.ts';
-import { verdicts as raftVerdicts } from '../../src/worlds/replicated-queue/teaching/verdicts.ts';
-import { verdicts as databaseVerdicts } from '../../src/worlds/shared-state/teaching/verdicts.ts';
+import { getMetricValues, startRun } from '#runs/analysis/run.ts';
+import { verdicts as raftVerdicts } from '#worlds/raft/teaching/verdicts.ts';
+import { verdicts as databaseVerdicts } from '#worlds/shared-state/teaching/verdicts.ts';
 import { getPreset, getPresetWorld } from './support/library.ts';
 import { playToVerdict } from './support/playToVerdict.ts';
 import { render } from './support/workshops.ts';

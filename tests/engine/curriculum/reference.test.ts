@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { cloudFacts, cloudTable, sharingRules, stopAndBatchRules } from '../../src/curriculum/reference/cloud.ts';
-import { concepts } from '../../src/curriculum/reference/concepts.ts';
-import { databaseFixes, databaseRules, databaseSources } from '../../src/curriculum/reference/databaseServices.ts';
-import { reading } from '../../src/curriculum/reference/reading.ts';
-import { streamSettings, streamSources, streamTerms } from '../../src/curriculum/reference/streamServices.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getNotModelled } from '../../src/worlds/registry/notModelled.ts';
+import { cloudFacts, cloudTable, sharingRules, stopAndBatchRules } from '#engine/curriculum/reference/cloud.ts';
+import { concepts } from '#engine/curriculum/reference/concepts.ts';
+import { databaseFixes, databaseRules, databaseSources } from '#engine/curriculum/reference/databaseServices.ts';
+import { reading } from '#engine/curriculum/reference/reading.ts';
+import { streamSettings, streamSources, streamTerms } from '#engine/curriculum/reference/streamServices.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getNotModelled } from '#worlds/registry/notModelled.ts';
 import { getPresetWorld, presetIds } from './support/library.ts';
 
 describe('the concepts', () => {

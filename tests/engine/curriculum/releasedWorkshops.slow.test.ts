@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { readPins } from '../../scripts/pins/store.ts';
-import { isPlayed } from '../../src/curriculum/step.ts';
-import { getSections } from '../../src/curriculum/stepSections.ts';
-import { lessonDefaults } from '../../src/worlds/registry/workshops/lessonDefaults.prepared.ts';
-import { textFields } from '../../src/worlds/registry/workshops/textFields.prepared.ts';
+import { isPlayed } from '#engine/curriculum/step.ts';
+import { getSections } from '#engine/curriculum/stepSections.ts';
+import { lessonDefaults } from '#worlds/registry/workshops/lessonDefaults.prepared.ts';
+import { textFields } from '#worlds/registry/workshops/textFields.prepared.ts';
+import { readPins } from '../../../scripts/pins/store.ts';
 import { workshops } from './support/workshops.ts';
 
 type ReleasedWorkshop = {

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { getLessonPath } from '../../src/curriculum/lessonPath.ts';
-import { getPlanKeys, parsePlan } from '../../src/curriculum/plan.ts';
-import { resolvePlan } from '../../src/curriculum/resolvePlan.ts';
-import { getSchedule } from '../../src/curriculum/schedule.ts';
-import type { Step } from '../../src/curriculum/step.ts';
-import { getNeeds, listDependants, listPlannableSteps } from '../../src/curriculum/stepNeeds.ts';
-import type { WorkshopContent } from '../../src/curriculum/workshop.ts';
-import { parsePresenterUpdate } from '../../src/live-protocol/messages.ts';
-import { parseRoute, to } from '../../src/state/route.ts';
+import { getLessonPath } from '#engine/curriculum/lessonPath.ts';
+import { getPlanKeys, parsePlan } from '#engine/curriculum/plan.ts';
+import { resolvePlan } from '#engine/curriculum/resolvePlan.ts';
+import { getSchedule } from '#engine/curriculum/schedule.ts';
+import type { Step } from '#engine/curriculum/step.ts';
+import { getNeeds, listDependants, listPlannableSteps } from '#engine/curriculum/stepNeeds.ts';
+import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
+import { parseRoute, to } from '#page/state/route.ts';
+import { parsePresenterUpdate } from '#runs/live-protocol/messages.ts';
 import { workshops } from './support/workshops.ts';
 
 const createStep = (id: string, fields: object = {}) =>

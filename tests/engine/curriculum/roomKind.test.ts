@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { getCommonContingencies, getPreparationSteps, RECOVERY_TIPS } from '../../src/curriculum/facilitating.ts';
-import { getLessonPath } from '../../src/curriculum/lessonPath.ts';
-import { getRoomNotes, type RoomKind } from '../../src/curriculum/roomKind.ts';
-import type { Step } from '../../src/curriculum/step.ts';
-import { workshopContents } from '../../src/worlds/registry/workshops/contents.ts';
+import { getCommonContingencies, getPreparationSteps, RECOVERY_TIPS } from '#engine/curriculum/facilitating.ts';
+import { getLessonPath } from '#engine/curriculum/lessonPath.ts';
+import { getRoomNotes, type RoomKind } from '#engine/curriculum/roomKind.ts';
+import type { Step } from '#engine/curriculum/step.ts';
+import { workshopContents } from '#worlds/registry/workshops/contents.ts';
 
 const ONLY_IN_OTHER_ROOM = {
   hosted:

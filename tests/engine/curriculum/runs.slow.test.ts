@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { createTestScenario } from '../../src/curriculum/challenge.ts';
-import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { createTestScenario } from '#engine/curriculum/challenge.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { lessonData } from './support/lessonData.ts';
 import { getPreset, getPresetWorld } from './support/library.ts';
 

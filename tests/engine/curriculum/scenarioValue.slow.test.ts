@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { formatScenarioValue } from '../../src/curriculum/scenarioValue.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
+import { formatScenarioValue } from '#engine/curriculum/scenarioValue.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 
 const scenario: Scenario = {
   format: 1,

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { getLessonPath } from '../../src/curriculum/lessonPath.ts';
-import { isPlayed } from '../../src/curriculum/step.ts';
-import { getTaughtFixes } from '../../src/curriculum/takeaways.ts';
-import { createFixLookup, getVerdictCode } from '../../src/curriculum/verdict.ts';
-import { getStacksWithCode } from '../../src/recipes/fixCode.ts';
-import { getRecipeId } from '../../src/recipes/index.ts';
-import { WORLD_IDS } from '../../src/worlds/registry/ids.ts';
-import { getLoaders } from '../../src/worlds/registry/loaders.ts';
+import { getLessonPath } from '#engine/curriculum/lessonPath.ts';
+import { isPlayed } from '#engine/curriculum/step.ts';
+import { getTaughtFixes } from '#engine/curriculum/takeaways.ts';
+import { createFixLookup, getVerdictCode } from '#engine/curriculum/verdict.ts';
+import { getStacksWithCode } from '#engine/recipes/fixCode.ts';
+import { getRecipeId } from '#engine/recipes/index.ts';
+import { WORLD_IDS } from '#worlds/registry/ids.ts';
+import { getLoaders } from '#worlds/registry/loaders.ts';
 
 const workshops = await Promise.all(WORLD_IDS.map(async (world) => (await getLoaders(world).workshop()).workshop));
 const verdicts = new Map(workshops.flatMap((content) => Object.entries(content.verdicts)));

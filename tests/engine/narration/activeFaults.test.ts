@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { recordRun } from '../../src/analysis/record.ts';
 import {
   findBlockingFault,
   findDropFault,
   findNetworkFault,
   findProcessFault,
   getEntryIdAt,
-} from '../../src/narration/activeFaults.ts';
-import { RunHistory } from '../../src/narration/runHistory.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
-import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { world } from '../../src/worlds/streams/world.ts';
+} from '#engine/narration/activeFaults.ts';
+import { RunHistory } from '#engine/narration/runHistory.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { recordRun } from '#runs/analysis/record.ts';
+import { world } from '#worlds/streams/world.ts';
 
 const [A, B, BROKER, COORDINATOR] = ['consumer-1', 'consumer-2', 'broker', 'coordinator'];
 

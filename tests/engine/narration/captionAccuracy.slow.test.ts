@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { getMetricValues, startRun } from '../../src/analysis/run.ts';
-import { createSession } from '../../src/playback/session.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
-import type { Scenario, ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import type { RaftView } from '../../src/worlds/replicated-queue/model/types.ts';
-import { stage as replicatedQueueStage } from '../../src/worlds/replicated-queue/picture/stage.ts';
-import { getNarration } from '../support/sharedRuns.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { getMetricValues, startRun } from '#runs/analysis/run.ts';
+import { createSession } from '#runs/playback/session.ts';
+import type { RaftView } from '#worlds/raft/model/types.ts';
+import { stage as replicatedQueueStage } from '#worlds/raft/picture/stage.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { getNarration } from '../../support/sharedRuns.ts';
 
 /* Unscripted test cases in which a caption could easily be false. `tests/laws/claims` searches for more. */
 

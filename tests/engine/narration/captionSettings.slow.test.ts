@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { narrate } from '../../src/analysis/narrate.ts';
-import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import { narrate } from '#runs/analysis/narrate.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 /* A caption that names a behaviour follows the setting for it. */
 

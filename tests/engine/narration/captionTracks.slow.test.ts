@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { recordRunCached } from '../../src/analysis/recordRunCached.ts';
-import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { getNarration } from '../support/sharedRuns.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { recordRunCached } from '#runs/analysis/recordRunCached.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { getNarration } from '../../support/sharedRuns.ts';
 
 const getPreset = (id: string): Scenario => catalogue.presets.find(({ preset }) => preset === id)!;
 const getCaptions = (scenario: Scenario, speed = scenario.speed) =>

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { type CaptionCandidate, Priority } from '../../src/narration/captionRule.ts';
-import { scheduleCaptions } from '../../src/narration/scheduleCaptions.ts';
-import type { Slowdown } from '../../src/narration/types.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { catalogue, library } from '../../src/worlds/registry/library.ts';
-import { getNarration } from '../support/sharedRuns.ts';
+import { type CaptionCandidate, Priority } from '#engine/narration/captionRule.ts';
+import { scheduleCaptions } from '#engine/narration/scheduleCaptions.ts';
+import type { Slowdown } from '#engine/narration/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { catalogue, library } from '#worlds/registry/library.ts';
+import { getNarration } from '../../support/sharedRuns.ts';
 
 const getPreset = (id: string): Scenario => catalogue.presets.find(({ preset }) => preset === id)!;
 const narratePreset = (id: string, changes: Partial<Scenario> = {}, isAuto = true) => {

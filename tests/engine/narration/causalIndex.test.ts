@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { CausalIndex } from '../../src/narration/causalIndex.ts';
+import { CausalIndex } from '#engine/narration/causalIndex.ts';
 
 test('finds what a scan of the indexed entries finds, although ids have gaps', () => {
   const entry = fc.record({ id: fc.integer({ min: 1, max: 40 }), causeId: fc.nat(40) });

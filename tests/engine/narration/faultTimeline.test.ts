@@ -5,9 +5,9 @@ import {
   findRecovery,
   getActiveFaults,
   getRecoveryMicros,
-} from '../../src/narration/timelineQueries.ts';
-import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
-import { listFaultPeriods } from '../../src/simulation/metrics/faultTimeline.ts';
+} from '#engine/narration/timelineQueries.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { listFaultPeriods } from '#engine/simulation/metrics/faultTimeline.ts';
 
 type Step = string | Partial<TraceEntry>;
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type Diagnosis, listLeadingFixes } from '../../src/narration/fix.ts';
+import { type Diagnosis, listLeadingFixes } from '#engine/narration/fix.ts';
 
 it.each([
   [['longer:ends', 'heartbeat:ends', 'idempotent:ends'], [], ['longer', 'idempotent']],

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { narrate } from '../../src/analysis/narrate.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { world } from '../../src/worlds/work-queue/world.ts';
+import { narrate } from '#runs/analysis/narrate.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { world } from '#worlds/work-queue/world.ts';
 
 test('restoring a link speaks of one link, also after an earlier cut', () => {
   const base = catalogue.presets.find(({ preset }) => preset === 'sandbox-queue')!;

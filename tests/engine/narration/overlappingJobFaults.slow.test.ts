@@ -1,13 +1,19 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { WhySubject } from '../../src/narration/why.ts';
-import { plainText } from '../../src/narration/wording.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { askWhy, createScenario } from '../support/askWhy.ts';
-import { lawOptions } from '../support/generatedScenario.ts';
-import { arbitraryIncident, askAtEnd, findHarms, namesFault, recordHistory } from '../support/overlappingJobFaults.ts';
-import { runUpTo } from '../support/whyParsing.ts';
-import { findFalseClaims } from '../support/whyVerifiers.ts';
+import type { WhySubject } from '#engine/narration/why.ts';
+import { plainText } from '#engine/narration/wording.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { askWhy, createScenario } from '../../support/askWhy.ts';
+import { lawOptions } from '../../support/generatedScenario.ts';
+import {
+  arbitraryIncident,
+  askAtEnd,
+  findHarms,
+  namesFault,
+  recordHistory,
+} from '../../support/overlappingJobFaults.ts';
+import { runUpTo } from '../../support/whyParsing.ts';
+import { findFalseClaims } from '../../support/whyVerifiers.ts';
 
 const DUPLICATES: WhySubject = { kind: 'promise', id: 'eachJobTakesEffectOnce' };
 const job = (id: number): WhySubject => ({ kind: 'job', id });

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
-import { formatParameterValue } from '../../src/simulation/scenarios/formatParameter.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { facts } from '../../src/worlds/work-queue/explanations/result/index.ts';
-import { runCli } from '../support/runCli.ts';
-import { getStill } from '../support/stills.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { formatParameterValue } from '#engine/simulation/scenarios/formatParameter.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { facts } from '#worlds/work-queue/explanations/result/index.ts';
+import { runCli } from '../../support/runCli.ts';
+import { getStill } from '../../support/stills.ts';
 
 test.each(catalogue.worlds.map((world) => [world.id, world] as const))(
   '%s: a changed setting is told with the value that its control shows',
@@ -41,7 +41,7 @@ test('“Why?” doesn’t say that nobody leads while a server that is cut off 
 });
 
 test('“Why?” blames neither the jobs nor chance in a log in which nothing succeeded', async () => {
-  const { stdout } = await runCli(['fixes', 'tests/log-parser/logs/sidekiq-backoff-a.log']);
+  const { stdout } = await runCli(['fixes', 'tests/tools/log-parser/logs/sidekiq-backoff-a.log']);
   expect(stdout).toContain('3 jobs: 3 failed.');
   expect(stdout).not.toMatch(/poison|transient/i);
 });

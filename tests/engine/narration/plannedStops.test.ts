@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { explain } from '../../src/analysis/explain.ts';
-import { narrate } from '../../src/analysis/narrate.ts';
-import { recordRun } from '../../src/analysis/record.ts';
-import { runScenario } from '../../src/analysis/run.ts';
-import { groupWithRecoveries } from '../../src/analysis/shrink.ts';
-import { formatAnswer, type WhySubject } from '../../src/narration/why.ts';
-import type { Scenario, Sentence } from '../../src/simulation/scenarios/types.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { createStopScenario } from '../support/plannedStops.ts';
+import { formatAnswer, type WhySubject } from '#engine/narration/why.ts';
+import type { Scenario, Sentence } from '#engine/simulation/scenarios/types.ts';
+import { explain } from '#runs/analysis/explain.ts';
+import { narrate } from '#runs/analysis/narrate.ts';
+import { recordRun } from '#runs/analysis/record.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { groupWithRecoveries } from '#runs/analysis/shrink.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { createStopScenario } from '../../support/plannedStops.ts';
 
 const world = getWorld('work-queue')!;
 const DEPLOY = { atMs: 4_000, do: 'deploy' };

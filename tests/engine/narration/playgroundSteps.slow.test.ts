@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { listGestures } from '../../src/forks/gestures.ts';
-import { groupWaits } from '../../src/narration/waits.ts';
-import { listWaits, readSteps } from '../features/why/support.ts';
-import { getRun, openLink } from '../forks/support.ts';
-import { openPlayground, SETUP_IDS } from '../support/playground/driver.ts';
-import { actAtRandom, createRandom } from '../support/playground/randomAction.ts';
-import { SHARED_LINKS } from '../support/sharedLinks.ts';
+import { groupWaits } from '#engine/narration/waits.ts';
+import { listGestures } from '#runs/forks/gestures.ts';
+import { listWaits, readSteps } from '../../page/features/why/support.ts';
+import { getRun, openLink } from '../../runs/forks/support.ts';
+import { openPlayground, SETUP_IDS } from '../../support/playground/driver.ts';
+import { actAtRandom, createRandom } from '../../support/playground/randomAction.ts';
+import { SHARED_LINKS } from '../../support/sharedLinks.ts';
 import { traceSteps } from './stepSupport.ts';
 
 function openShared(name: keyof typeof SHARED_LINKS, atMs?: number) {

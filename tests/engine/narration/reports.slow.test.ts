@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { explain } from '../../src/analysis/explain.ts';
-import { formatAnswer, type WhySubject } from '../../src/narration/why.ts';
-import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { formatAnswer, type WhySubject } from '#engine/narration/why.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { explain } from '#runs/analysis/explain.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 /* Incident reports, each with its expected explanation. `source` links to a real occurrence. */
 

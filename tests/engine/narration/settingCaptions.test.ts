@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { narrate } from '../../src/analysis/narrate.ts';
-import type { Scenario, ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { narrate } from '#runs/analysis/narrate.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { getPreset } from '../scene/support.ts';
 
 const getCaptions = (scenario: Scenario) => narrate(scenario, getWorld(scenario.world)!).captions;

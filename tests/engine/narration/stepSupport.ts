@@ -1,8 +1,8 @@
-import { recordRunCached } from '../../src/analysis/recordRunCached.ts';
-import type { WhySubject } from '../../src/narration/why.ts';
-import { listLinkedTimes } from '../../src/narration/wording.ts';
-import { microsToMs } from '../../src/simulation/kernel/time.ts';
-import type { PlaygroundDriver } from '../support/playground/driver.ts';
+import type { WhySubject } from '#engine/narration/why.ts';
+import { listLinkedTimes } from '#engine/narration/wording.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import { recordRunCached } from '#runs/analysis/recordRunCached.ts';
+import type { PlaygroundDriver } from '../../support/playground/driver.ts';
 
 /** The steps about an outcome's meter or a subject, each with the entries that it cites and the times that it names. */
 export function traceSteps(player: PlaygroundDriver, asked: string | WhySubject) {

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { narrate } from '../../src/analysis/narrate.ts';
-import { recordRunCached } from '../../src/analysis/recordRunCached.ts';
-import { isKernelEntry, isKind } from '../../src/simulation/kernel/trace.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { formatStreamsMessage } from '../../src/worlds/streams/explanations/messageSummaries.ts';
-import type { StreamsMessage } from '../../src/worlds/streams/model/protocol/messages.ts';
-import { findFalseCaptions } from '../laws/claims/findFalseCaptions.ts';
-import { getNarration } from '../support/sharedRuns.ts';
+import { isKernelEntry, isKind } from '#engine/simulation/kernel/trace.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { narrate } from '#runs/analysis/narrate.ts';
+import { recordRunCached } from '#runs/analysis/recordRunCached.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { formatStreamsMessage } from '#worlds/streams/explanations/messageSummaries.ts';
+import type { StreamsMessage } from '#worlds/streams/model/protocol/messages.ts';
+import { findFalseCaptions } from '../../laws/claims/findFalseCaptions.ts';
+import { getNarration } from '../../support/sharedRuns.ts';
 
 const world = getWorld('streams')!;
 const presets = catalogue.presets.filter((preset) => preset.world === world.id);

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { createWorkerHandler } from '../../src/analysis/worker.ts';
-import { createSession } from '../../src/playback/session.ts';
-import { findMentions } from '../../src/scene/mentions.ts';
-import { withDisplayNames } from '../../src/simulation/scenarios/names.ts';
-import { applyTerms } from '../../src/simulation/scenarios/terms.ts';
-import { withTerms } from '../../src/simulation/scenarios/worldTerms.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { findMentions } from '#engine/scene/mentions.ts';
+import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
+import { withTerms } from '#engine/simulation/scenarios/worldTerms.ts';
+import { createWorkerHandler } from '#runs/analysis/worker.ts';
+import { createSession } from '#runs/playback/session.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { runCli } from '../../support/runCli.ts';
 import { LAPTOP, runTo } from '../scene/support.ts';
-import { runCli } from '../support/runCli.ts';
 
 const getPreset = (id: string) => catalogue.presets.find(({ preset }) => preset === id)!;
 

@@ -1,13 +1,13 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { explain } from '../../src/analysis/explain.ts';
-import { recordRunCached } from '../../src/analysis/recordRunCached.ts';
-import type { Answer, WhySubject } from '../../src/narration/why.ts';
-import { plainText, splitTimeLinks } from '../../src/narration/wording.ts';
-import { getSideScenario, SIDES } from '../../src/simulation/scenarios/compare.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { getExplanations } from '../../src/worlds/registry/explanations.ts';
-import { catalogue, library } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import type { Answer, WhySubject } from '#engine/narration/why.ts';
+import { plainText, splitTimeLinks } from '#engine/narration/wording.ts';
+import { getSideScenario, SIDES } from '#engine/simulation/scenarios/compare.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { explain } from '#runs/analysis/explain.ts';
+import { recordRunCached } from '#runs/analysis/recordRunCached.ts';
+import { getExplanations } from '#worlds/registry/explanations.ts';
+import { catalogue, library } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 function expectReadable({ question, steps }: Answer, knownMicros: number): void {
   expect(question).toMatch(/^(Why|What|How)\b.*[.?]$/);

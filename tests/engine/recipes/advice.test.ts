@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { getVerdictCode } from '../../src/curriculum/verdict.ts';
-import { getStackRecipe } from '../../src/recipes/index.ts';
-import { TECH_STACKS, type TechStack } from '../../src/recipes/techStack.ts';
-import { verdicts as distributionVerdicts } from '../../src/worlds/distribution/outcome.ts';
-import { getExplanations } from '../../src/worlds/registry/explanations.ts';
-import { loadCase } from '../support/fixes.ts';
-import { play } from '../support/play.ts';
+import { getVerdictCode } from '#engine/curriculum/verdict.ts';
+import { getStackRecipe } from '#engine/recipes/index.ts';
+import { TECH_STACKS, type TechStack } from '#engine/recipes/techStack.ts';
+import { verdicts as distributionVerdicts } from '#worlds/load-balancing/outcome.ts';
+import { getExplanations } from '#worlds/registry/explanations.ts';
+import { loadCase } from '../../support/fixes.ts';
+import { play } from '../../support/play.ts';
 
 test.each(TECH_STACKS)('bin-packing configures the scheduler of ordinary pods, for %s', (stack) => {
   const { code, note } = getStackRecipe('bin-packing', stack).main[0]!;

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import type { FixText } from '../../src/failures/failureTexts.ts';
-import { type FixCode, getFixRecipe, getStacksWithCode } from '../../src/recipes/fixCode.ts';
-import { getStackRecipe } from '../../src/recipes/index.ts';
-import { formatFixCode } from '../../src/recipes/markdown.ts';
-import { TECH_STACKS, type TechStack } from '../../src/recipes/techStack.ts';
-import { failureTextsByWorld } from '../../src/worlds/registry/failureTexts.ts';
-import { getForWorld } from '../../src/worlds/registry/ids.ts';
-import { fixTexts as streamsFixes } from '../../src/worlds/streams/explanations/failures/fixTexts.ts';
+import type { FixText } from '#engine/failures/failureTexts.ts';
+import { type FixCode, getFixRecipe, getStacksWithCode } from '#engine/recipes/fixCode.ts';
+import { getStackRecipe } from '#engine/recipes/index.ts';
+import { formatFixCode } from '#engine/recipes/markdown.ts';
+import { TECH_STACKS, type TechStack } from '#engine/recipes/techStack.ts';
+import { failureTextsByWorld } from '#worlds/registry/failureTexts.ts';
+import { getForWorld } from '#worlds/registry/ids.ts';
+import { fixTexts as streamsFixes } from '#worlds/streams/explanations/failures/fixTexts.ts';
 
 /** Each fix that named a recipe in 1.4.0, with the stacks whose code does that fix. */
 const EXPECTED_STACKS = {

@@ -1,8 +1,8 @@
 import { PGlite } from '@electric-sql/pglite';
 import { afterAll, beforeEach, expect, test } from 'vitest';
-import { elections } from '../../src/failures/unsimulated/elections.ts';
-import { RECIPES } from '../../src/recipes/index.ts';
-import type { Block } from '../../src/recipes/recipe.ts';
+import { elections } from '#engine/failures/unsimulated/elections.ts';
+import { RECIPES } from '#engine/recipes/index.ts';
+import type { Block } from '#engine/recipes/recipe.ts';
 
 /* PGlite has one connection, so callers take turns. The expected counts are those of PostgreSQL 15 with eight at once. */
 

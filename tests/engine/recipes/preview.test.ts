@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { type FixCode, getStacksWithCode } from '../../src/recipes/fixCode.ts';
-import { RECIPES } from '../../src/recipes/index.ts';
-import { getPreview } from '../../src/recipes/preview.ts';
-import type { TechStack } from '../../src/recipes/techStack.ts';
-import { failureTextsByWorld } from '../../src/worlds/registry/failureTexts.ts';
-import { fixTexts } from '../../src/worlds/work-queue/explanations/failures/fixTexts.ts';
+import { type FixCode, getStacksWithCode } from '#engine/recipes/fixCode.ts';
+import { RECIPES } from '#engine/recipes/index.ts';
+import { getPreview } from '#engine/recipes/preview.ts';
+import type { TechStack } from '#engine/recipes/techStack.ts';
+import { failureTextsByWorld } from '#worlds/registry/failureTexts.ts';
+import { fixTexts } from '#worlds/work-queue/explanations/failures/fixTexts.ts';
 
 /** About ten lines of a laptop's panel. */
 const MAX_LENGTH = 360;

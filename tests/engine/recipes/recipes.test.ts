@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { parseDocument } from 'yaml';
-import { tokensByRecipe } from '../../src/features/recipes/tokens.prepared.ts';
-import { getStackRecipe, RECIPES } from '../../src/recipes/index.ts';
-import { formatFixCode } from '../../src/recipes/markdown.ts';
-import { TECH_STACKS } from '../../src/recipes/techStack.ts';
+import { getStackRecipe, RECIPES } from '#engine/recipes/index.ts';
+import { formatFixCode } from '#engine/recipes/markdown.ts';
+import { TECH_STACKS } from '#engine/recipes/techStack.ts';
+import { tokensByRecipe } from '#page/features/recipes/tokens.prepared.ts';
 
 const blocks = Object.entries(RECIPES).flatMap(([id, recipe]) => recipe.blocks.map((block) => ({ id, ...block })));
 const getCode = (reference: string, stack: (typeof TECH_STACKS)[number]) =>

@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { getRegion } from '../../src/recipes/getRegion.ts';
-import { RECIPES } from '../../src/recipes/index.ts';
-import { parseRegions } from '../../src/recipes/parseRegions.ts';
-import { regions } from '../../src/recipes/regions.prepared.ts';
+import { getRegion } from '#engine/recipes/getRegion.ts';
+import { RECIPES } from '#engine/recipes/index.ts';
+import { parseRegions } from '#engine/recipes/parseRegions.ts';
+import { regions } from '#engine/recipes/regions.prepared.ts';
 
 const readAll = (folder: string, extension: string) =>
   readdirSync(folder)
@@ -45,7 +45,7 @@ test('a missing region is an error', () => {
 });
 
 test('each region is used once', () => {
-  const used = readAll('src/recipes/topics', '.ts').match(/(?<=getRegion\(')[^']+/g);
+  const used = readAll('src/engine/recipes/topics', '.ts').match(/(?<=getRegion\(')[^']+/g);
   expect(used?.toSorted()).toEqual(Object.keys(regions).toSorted());
 });
 

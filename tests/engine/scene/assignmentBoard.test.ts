@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { Painter } from '../../src/scene/painter.ts';
-import { assignmentBoard } from '../../src/scene/shapes/assignmentBoard.ts';
+import { Painter } from '#engine/scene/painter.ts';
+import { assignmentBoard } from '#engine/scene/shapes/assignmentBoard.ts';
 
 test.each([
   ['large', [1, 2]],

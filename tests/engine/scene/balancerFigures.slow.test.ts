@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { Scene } from '../../src/scene/scene.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { ALBUM, getAlbumGaps } from '../../src/worlds/distribution/picture/albumGaps.ts';
-import { countDeadAttempts } from '../../src/worlds/distribution/picture/autoscalerGauge.ts';
-import type { Context } from '../../src/worlds/distribution/picture/clusterProps.ts';
-import { getTotals } from '../../src/worlds/distribution/picture/laneProps.ts';
+import type { Scene } from '#engine/scene/scene.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { ALBUM, getAlbumGaps } from '#worlds/load-balancing/picture/albumGaps.ts';
+import { countDeadAttempts } from '#worlds/load-balancing/picture/autoscalerGauge.ts';
+import type { Context } from '#worlds/load-balancing/picture/clusterProps.ts';
+import { getTotals } from '#worlds/load-balancing/picture/laneProps.ts';
 import { findCutOffText, findLayoutProblems } from './layoutProblems.ts';
 import { getPreset, getTexts, runTo, SCREENS } from './support.ts';
 

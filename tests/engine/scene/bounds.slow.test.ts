@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { contains, overlap } from '../../src/scene/parts/box.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { contains, overlap } from '#engine/scene/parts/box.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { createViewport, EMBED, getPreset, getTexts, PHONE, runTo } from './support.ts';
 
 const SMALL_VIEWPORTS = [

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { getLinePath } from '../../src/scene/charts/charts.ts';
+import { getLinePath } from '#engine/scene/charts/charts.ts';
 
 const DAY_SECONDS = 86_400;
 const identity = (value: number) => value;

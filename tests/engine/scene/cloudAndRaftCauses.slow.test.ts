@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { loadCatalogue } from '../../src/state/catalogues.ts';
-import { drawLegibly, getWords } from '../support/legibleResult.ts';
-import { getPreset, getStill, loadStillSources, readRuns } from '../support/stills.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { drawLegibly, getWords } from '../../support/legibleResult.ts';
+import { getPreset, getStill, loadStillSources, readRuns } from '../../support/stills.ts';
 
 async function loadStill(preset: string) {
   const { world } = getPreset(preset);

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { getLayoutKey } from '../../src/scene/buildScene.ts';
-import type { Scene, Viewport } from '../../src/scene/scene.ts';
-import { getSideScenario, SIDES } from '../../src/simulation/scenarios/compare.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { withTerms } from '../../src/simulation/scenarios/worldTerms.ts';
-import { stage } from '../../src/worlds/distribution/picture/stage.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { getLayoutKey } from '#engine/scene/buildScene.ts';
+import type { Scene, Viewport } from '#engine/scene/scene.ts';
+import { getSideScenario, SIDES } from '#engine/simulation/scenarios/compare.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { withTerms } from '#engine/simulation/scenarios/worldTerms.ts';
+import { stage } from '#worlds/load-balancing/picture/stage.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { findCutOffText, findLayoutProblems } from './layoutProblems.ts';
 import { getLegendTexts, getPreset, getTexts, runTo, SCREENS } from './support.ts';
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { createSession } from '../../src/playback/session.ts';
-import type { Viewport } from '../../src/scene/scene.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import { getSideScenario, SIDES } from '../../src/simulation/scenarios/compare.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { cloudScenarios } from '../../src/worlds/shared-state/library/cloud.ts';
+import type { Viewport } from '#engine/scene/scene.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { getSideScenario, SIDES } from '#engine/simulation/scenarios/compare.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { createSession } from '#runs/playback/session.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { cloudScenarios } from '#worlds/shared-state/library/cloud.ts';
 import { findLayoutProblems } from './layoutProblems.ts';
 import { createViewport, getLegendTexts, getPreset, getTexts, runTo } from './support.ts';
 

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { DareTracker } from '../../src/dares/dareTracker.ts';
-import { describeNeed } from '../../src/dares/describeNeed.ts';
-import { getOutcomeReader } from '../../src/features/views/Result/outcomes/outcomeReader.ts';
-import { complete } from '../../src/forks/task.ts';
-import { mergeDrags } from '../../src/playback/drags.ts';
-import type { Scene, Viewport } from '../../src/scene/scene.ts';
-import { loadCatalogue } from '../../src/state/catalogues.ts';
-import { readProgress } from '../dares/readProgress.ts';
-import { openLink, readCounterfactual, readScore } from '../forks/support.ts';
-import { openPlayground, type PlaygroundDriver, SETUP_IDS } from '../support/playground/driver.ts';
-import { SHARED_LINKS } from '../support/sharedLinks.ts';
+import type { Scene, Viewport } from '#engine/scene/scene.ts';
+import { getOutcomeReader } from '#page/features/views/Result/outcomes/outcomeReader.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { DareTracker } from '#runs/dares/dareTracker.ts';
+import { describeNeed } from '#runs/dares/describeNeed.ts';
+import { complete } from '#runs/forks/task.ts';
+import { mergeDrags } from '#runs/playback/drags.ts';
+import { readProgress } from '../../runs/dares/readProgress.ts';
+import { openLink, readCounterfactual, readScore } from '../../runs/forks/support.ts';
+import { openPlayground, type PlaygroundDriver, SETUP_IDS } from '../../support/playground/driver.ts';
+import { SHARED_LINKS } from '../../support/sharedLinks.ts';
 import { PHONE_SCREENS, PLAYGROUND_SCREENS } from './playgroundCases.ts';
 import { getLegendTexts, getTexts, runTo } from './support.ts';
 

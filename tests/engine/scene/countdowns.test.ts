@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatTimeLeft, getCountdownTickMicros } from '../../src/scene/faults.ts';
+import { formatTimeLeft, getCountdownTickMicros } from '#engine/scene/faults.ts';
 import { getPreset, getTexts, LAPTOP, runTo } from './support.ts';
 
 test('a countdown’s text changes exactly at its ticks, which end at the deadline', () => {

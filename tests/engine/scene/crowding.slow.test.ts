@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { getOutlineOutset } from '../../src/features/stage/outline.ts';
-import { getCutBox, getDrawnLinks } from '../../src/scene/cuts.ts';
-import { distance, distanceToBox, getCentre, inflate, overlap } from '../../src/scene/parts/box.ts';
-import type { Scene } from '../../src/scene/scene.ts';
-import { getSpritePosition } from '../../src/scene/traffic.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import { isKind, type KernelEntry } from '../../src/simulation/kernel/trace.ts';
-import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { startPictureRun } from '../support/leanRuns.ts';
+import { getCutBox, getDrawnLinks } from '#engine/scene/cuts.ts';
+import { distance, distanceToBox, getCentre, inflate, overlap } from '#engine/scene/parts/box.ts';
+import type { Scene } from '#engine/scene/scene.ts';
+import { getSpritePosition } from '#engine/scene/traffic.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { isKind, type KernelEntry } from '#engine/simulation/kernel/trace.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { getOutlineOutset } from '#page/features/stage/outline.ts';
+import { startPictureRun } from '../../support/leanRuns.ts';
 import { findMarksOutsideDiscs } from './layoutProblems.ts';
 import { createViewport, getLegendTexts, getPreset, getTexts, runTo } from './support.ts';
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { partitionSlider } from '../../src/simulation/scenarios/sliders.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import type { RaftView } from '../../src/worlds/replicated-queue/model/types.ts';
-import { replicatedQueueActions } from '../../src/worlds/replicated-queue/model/userActions.ts';
+import { partitionSlider } from '#engine/simulation/scenarios/sliders.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { RaftView } from '#worlds/raft/model/types.ts';
+import { replicatedQueueActions } from '#worlds/raft/model/userActions.ts';
 import { getPreset, getTexts, LAPTOP, runTo } from './support.ts';
 
 const AT_MS = 900;

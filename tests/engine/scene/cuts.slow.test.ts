@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { getDrawnLinks } from '../../src/scene/cuts.ts';
-import { getEdge, pointOnEdge } from '../../src/scene/edges.ts';
-import type { Edge } from '../../src/scene/layout.ts';
-import { distance, type Point } from '../../src/scene/parts/box.ts';
-import type { Mark } from '../../src/scene/scene.ts';
-import { mix32 } from '../../src/simulation/kernel/mix32.ts';
-import { areConnected } from '../../src/simulation/kernel/network.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { getDrawnLinks } from '#engine/scene/cuts.ts';
+import { getEdge, pointOnEdge } from '#engine/scene/edges.ts';
+import type { Edge } from '#engine/scene/layout.ts';
+import { distance, type Point } from '#engine/scene/parts/box.ts';
+import type { Mark } from '#engine/scene/scene.ts';
+import { mix32 } from '#engine/simulation/kernel/mix32.ts';
+import { areConnected } from '#engine/simulation/kernel/network.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { getPreset, LAPTOP, PHONE, runTo } from './support.ts';
 
 /** Points along the straight strokes of a mark. */

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { formatMs } from '../../src/format/duration.ts';
-import type { ResultFact } from '../../src/scene/result/fact.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getLoaders } from '../../src/worlds/registry/loaders.ts';
-import { getStill } from '../support/stills.ts';
+import { formatMs } from '#common/format/duration.ts';
+import type { ResultFact } from '#engine/scene/result/fact.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getLoaders } from '#worlds/registry/loaders.ts';
+import { getStill } from '../../support/stills.ts';
 
 /* Facts come from the trace alone, and metrics also from the processes' state. On one screen, they must agree. */
 

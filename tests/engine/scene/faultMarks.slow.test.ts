@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { getEdge } from '../../src/scene/edges.ts';
-import { type Box, contains, distanceToBox, getCentre, overlap } from '../../src/scene/parts/box.ts';
-import type { Mark, Scene } from '../../src/scene/scene.ts';
-import type { KernelEntry } from '../../src/simulation/kernel/types.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { attemptHistory, countFailures } from '../../src/worlds/work-queue/model/metrics/attempts.ts';
+import { getEdge } from '#engine/scene/edges.ts';
+import { type Box, contains, distanceToBox, getCentre, overlap } from '#engine/scene/parts/box.ts';
+import type { Mark, Scene } from '#engine/scene/scene.ts';
+import type { KernelEntry } from '#engine/simulation/kernel/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { attemptHistory, countFailures } from '#worlds/work-queue/model/metrics/attempts.ts';
 import { PLAYGROUND_SCREENS } from './playgroundCases.ts';
 import { createViewport, getPreset, getTexts, runTo } from './support.ts';
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { getMarkBounds } from '../../src/scene/markBounds.ts';
-import { contains } from '../../src/scene/parts/box.ts';
-import type { FaultAppearance, Scene } from '../../src/scene/scene.ts';
-import { parseAddress } from '../../src/simulation/kernel/addresses.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { getMarkBounds } from '#engine/scene/markBounds.ts';
+import { contains } from '#engine/scene/parts/box.ts';
+import type { FaultAppearance, Scene } from '#engine/scene/scene.ts';
+import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { createViewport, EMBED, getPreset, getTexts, LAPTOP, PHONE, runTo } from './support.ts';
 
 const HALF_PHONE = createViewport(390, 178);

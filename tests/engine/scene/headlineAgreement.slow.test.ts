@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { getRecentDrops } from '../../src/playback/folds.ts';
-import { createSession } from '../../src/playback/session.ts';
-import type { SessionState } from '../../src/playback/types.ts';
-import { buildScene, layoutScene } from '../../src/scene/buildScene.ts';
-import type { Mark, Scene, SceneNode } from '../../src/scene/scene.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { stages } from '../support/stages.ts';
+import { buildScene, layoutScene } from '#engine/scene/buildScene.ts';
+import type { Mark, Scene, SceneNode } from '#engine/scene/scene.ts';
+import { getRecentDrops } from '#runs/playback/folds.ts';
+import { createSession } from '#runs/playback/session.ts';
+import type { SessionState } from '#runs/playback/types.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { stages } from '../../support/stages.ts';
 
 const VIEWPORT = { size: { width: 1310, height: 546 }, unit: 1, insets: { top: 52, bottom: 48 } };
 const MAIN_ACTION_IDS = ['slow-worker', 'kill-worker', 'kill-leader', 'kill-consumer', 'kill-app'];

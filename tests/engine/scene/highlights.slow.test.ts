@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
-import { getTextAboutSide } from '../../src/narration/comparison.ts';
-import { buildScene, layoutScene } from '../../src/scene/buildScene.ts';
-import { findMentions } from '../../src/scene/mentions.ts';
-import type { Mark, Scene, Style } from '../../src/scene/scene.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import { getSideScenario, SIDES } from '../../src/simulation/scenarios/compare.ts';
-import { withDisplayNames } from '../../src/simulation/scenarios/names.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { startPictureRun } from '../support/leanRuns.ts';
-import { getNarration } from '../support/sharedRuns.ts';
-import { stages } from '../support/stages.ts';
+import { getTextAboutSide } from '#engine/narration/comparison.ts';
+import { buildScene, layoutScene } from '#engine/scene/buildScene.ts';
+import { findMentions } from '#engine/scene/mentions.ts';
+import type { Mark, Scene, Style } from '#engine/scene/scene.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { getSideScenario, SIDES } from '#engine/simulation/scenarios/compare.ts';
+import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { startPictureRun } from '../../support/leanRuns.ts';
+import { getNarration } from '../../support/sharedRuns.ts';
+import { stages } from '../../support/stages.ts';
 import { getPreset, getTexts, LAPTOP, PHONE } from './support.ts';
 
 /** Returns a function that advances a run and draws it with a sentence's highlights. */

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { isKind } from '../../src/simulation/kernel/trace.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getPreset, openSession } from '../support/librarySession.ts';
-import { stages } from '../support/stages.ts';
+import { isKind } from '#engine/simulation/kernel/trace.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getPreset, openSession } from '../../support/librarySession.ts';
+import { stages } from '../../support/stages.ts';
 
 const MAX_EVENTS = 1_500;
 const MAX_JOBS = 40;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { Viewport } from '../../src/scene/scene.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import type { Viewport } from '#engine/scene/scene.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { createViewport, getTexts, runTo } from './support.ts';
 
 const onPhone = (viewport: Viewport): Viewport => ({ ...viewport, isPhone: true, isUpright: true });

@@ -1,6 +1,6 @@
-import { getSpritePosition, type SceneLayout } from '../../src/scene/buildScene.ts';
-import { connects, getCutBox, getDrawnLinks } from '../../src/scene/cuts.ts';
-import { getEdge, getEdgeBounds, pointOnEdge } from '../../src/scene/edges.ts';
+import { getSpritePosition, type SceneLayout } from '#engine/scene/buildScene.ts';
+import { connects, getCutBox, getDrawnLinks } from '#engine/scene/cuts.ts';
+import { getEdge, getEdgeBounds, pointOnEdge } from '#engine/scene/edges.ts';
 import {
   type Box,
   centredBox,
@@ -10,12 +10,12 @@ import {
   inflate,
   overlap,
   union,
-} from '../../src/scene/parts/box.ts';
-import { estimateNumberWidth, estimateTextWidth } from '../../src/scene/parts/text.ts';
-import type { Mark, Scene, Viewport } from '../../src/scene/scene.ts';
-import { logs } from '../../src/scene/shapes/logs.ts';
-import { findBlockingRule } from '../../src/simulation/kernel/network.ts';
-import type { WorldView } from '../../src/simulation/kernel/types.ts';
+} from '#engine/scene/parts/box.ts';
+import { estimateNumberWidth, estimateTextWidth } from '#engine/scene/parts/text.ts';
+import type { Mark, Scene, Viewport } from '#engine/scene/scene.ts';
+import { logs } from '#engine/scene/shapes/logs.ts';
+import { findBlockingRule } from '#engine/simulation/kernel/network.ts';
+import type { WorldView } from '#engine/simulation/kernel/types.ts';
 
 /** A viewport, with the smallest font and the smallest disc that it may have. */
 export type Screen = Viewport & { readonly leastPx: number; readonly discPx: number };

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { createSceneController } from '../../src/features/stage/sceneController.ts';
-import { createSession } from '../../src/playback/session.ts';
-import type { Viewport } from '../../src/scene/scene.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { stages } from '../support/stages.ts';
+import type { Viewport } from '#engine/scene/scene.ts';
+import { createSceneController } from '#page/features/stage/sceneController.ts';
+import { createSession } from '#runs/playback/session.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { stages } from '../../support/stages.ts';
 import { PLAYGROUND_SCREENS, PLAYGROUNDS } from './playgroundCases.ts';
 import { createViewport, getLegendTexts, getPreset, runTo } from './support.ts';
 

@@ -1,8 +1,8 @@
-import { getMarkBounds } from '../../src/scene/markBounds.ts';
-import { getCentre, overlap } from '../../src/scene/parts/box.ts';
-import { PHOTO } from '../../src/scene/parts/photo.ts';
-import type { Mark, Scene, SceneNode } from '../../src/scene/scene.ts';
-import { listPairs } from '../../src/simulation/scenarios/cutPartition.ts';
+import { getMarkBounds } from '#engine/scene/markBounds.ts';
+import { getCentre, overlap } from '#engine/scene/parts/box.ts';
+import { PHOTO } from '#engine/scene/parts/photo.ts';
+import type { Mark, Scene, SceneNode } from '#engine/scene/scene.ts';
+import { listPairs } from '#engine/simulation/scenarios/cutPartition.ts';
 import { collectText } from './layoutProblems.ts';
 import { getLegendTexts, getTexts } from './support.ts';
 

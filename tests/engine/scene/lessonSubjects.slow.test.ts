@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { findMentions } from '../../src/scene/mentions.ts';
-import type { Scene } from '../../src/scene/scene.ts';
-import { getSideScenario, SIDES } from '../../src/simulation/scenarios/compare.ts';
-import { formatParameterValue } from '../../src/simulation/scenarios/formatParameter.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { getNarration } from '../support/sharedRuns.ts';
+import { findMentions } from '#engine/scene/mentions.ts';
+import type { Scene } from '#engine/scene/scene.ts';
+import { getSideScenario, SIDES } from '#engine/simulation/scenarios/compare.ts';
+import { formatParameterValue } from '#engine/simulation/scenarios/formatParameter.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { getNarration } from '../../support/sharedRuns.ts';
 import { getPreset, getTexts, runTo, SCREENS } from './support.ts';
 
 /* The picture shows what a scenario is about, on the projector, on a laptop and on a phone. */
@@ -148,7 +148,7 @@ it.each(['work-queue', 'distribution', 'leader-election', 'replicated-queue'])(
 
 it('the sides of a comparison have no colour that means a state', () => {
   for (const name of ['ComparisonView', 'ComparisonChart'])
-    expect(readFileSync(`src/features/player/compare/${name}.module.css`, 'utf8')).not.toContain('--state-');
+    expect(readFileSync(`src/page/features/player/compare/${name}.module.css`, 'utf8')).not.toContain('--state-');
 });
 
 it('a rate of one is singular', () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { startRun } from '../../src/analysis/run.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { stages } from '../support/stages.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { stages } from '../../support/stages.ts';
 import { getPreset } from './support.ts';
 
 /*

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { formatDuration } from '../../src/format/duration.ts';
-import { layoutChart } from '../../src/scene/charts/charts.ts';
-import { getTimeTicks } from '../../src/scene/spaceTime/timeWindow.ts';
+import { formatDuration } from '#common/format/duration.ts';
+import { layoutChart } from '#engine/scene/charts/charts.ts';
+import { getTimeTicks } from '#engine/scene/spaceTime/timeWindow.ts';
 
 const HOUR_MICROS = 3_600_000_000;
 const box = { width: 400, height: 100, untilMicros: 24 * HOUR_MICROS };

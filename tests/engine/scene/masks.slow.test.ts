@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { getTextBox } from '../../src/scene/faultMarks.ts';
-import { findSprite } from '../../src/scene/hitTest.ts';
-import { type Box, contains, distance, getCentre } from '../../src/scene/parts/box.ts';
-import { parseTransform } from '../../src/scene/parts/transform.ts';
-import type { Mark } from '../../src/scene/scene.ts';
-import { getSpritePosition } from '../../src/scene/traffic.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { getTextBox } from '#engine/scene/faultMarks.ts';
+import { findSprite } from '#engine/scene/hitTest.ts';
+import { type Box, contains, distance, getCentre } from '#engine/scene/parts/box.ts';
+import { parseTransform } from '#engine/scene/parts/transform.ts';
+import type { Mark } from '#engine/scene/scene.ts';
+import { getSpritePosition } from '#engine/scene/traffic.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { getPreset, runTo, SCREENS } from './support.ts';
 
 /** All texts but those on jobs' cards, at their positions in the scene. */

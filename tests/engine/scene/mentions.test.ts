@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { getTextAboutSide } from '../../src/narration/comparison.ts';
-import { findMentions } from '../../src/scene/mentions.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { getTextAboutSide } from '#engine/narration/comparison.ts';
+import { findMentions } from '#engine/scene/mentions.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 const NAMES = [
   ...['Server 1', 'Server 2', 'Server 4', 'Server 12', 'Client 1', 'Worker 2', 'App 1', 'App 3'],

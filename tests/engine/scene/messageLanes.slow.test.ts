@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { startRun } from '../../src/analysis/run.ts';
-import { createJobFocus } from '../../src/features/views/Messages/jobFocus.ts';
-import { layoutJobPath } from '../../src/scene/spaceTime/jobPath.ts';
-import { layoutLanes, selectLaneAddresses, sortByProcessKind } from '../../src/scene/spaceTime/lanes.ts';
-import { forEachMessageLine, placeSymbol, SYMBOL_SIZES } from '../../src/scene/spaceTime/messageLines.ts';
-import { getFaultTones, IN_FLIGHT, TraceSegment } from '../../src/scene/spaceTime/traceSegment.ts';
-import type { Address, Command } from '../../src/simulation/kernel/types.ts';
-import { isPlaygroundPreset } from '../../src/simulation/scenarios/playgroundPreset.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { worldLoaders } from '../../src/worlds/registry/loaders.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { layoutJobPath } from '#engine/scene/spaceTime/jobPath.ts';
+import { layoutLanes, selectLaneAddresses, sortByProcessKind } from '#engine/scene/spaceTime/lanes.ts';
+import { forEachMessageLine, placeSymbol, SYMBOL_SIZES } from '#engine/scene/spaceTime/messageLines.ts';
+import { getFaultTones, IN_FLIGHT, TraceSegment } from '#engine/scene/spaceTime/traceSegment.ts';
+import type { Address, Command } from '#engine/simulation/kernel/types.ts';
+import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { createJobFocus } from '#page/features/views/Messages/jobFocus.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { worldLoaders } from '#worlds/registry/loaders.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { createViewport, getPreset } from './support.ts';
 
 const SCREENS = [

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { formatFact } from '../../src/narration/formatFact.ts';
-import { readProcess } from '../../src/playback/processReport.ts';
-import { readStep } from '../../src/playback/steps.ts';
-import { buildScene, layoutScene } from '../../src/scene/buildScene.ts';
-import { cardLoaders } from '../../src/worlds/registry/cards.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { openSession } from '../support/librarySession.ts';
-import { stages } from '../support/stages.ts';
+import { formatFact } from '#engine/narration/formatFact.ts';
+import { buildScene, layoutScene } from '#engine/scene/buildScene.ts';
+import { readProcess } from '#runs/playback/processReport.ts';
+import { readStep } from '#runs/playback/steps.ts';
+import { cardLoaders } from '#worlds/registry/cards.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { openSession } from '../../support/librarySession.ts';
+import { stages } from '../../support/stages.ts';
 import { getTexts, LAPTOP } from './support.ts';
 
 /** The picture draws only what these processes hold, and labels that. */

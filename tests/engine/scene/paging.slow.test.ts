@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { SceneObject } from '../../src/scene/scene.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { IS_FULL_SWEEP } from '../support/fullSweep.ts';
+import type { SceneObject } from '#engine/scene/scene.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { IS_FULL_SWEEP } from '../../support/fullSweep.ts';
 import { PLAYGROUND_SCREENS } from './playgroundCases.ts';
 import { getPreset, getTexts, runTo } from './support.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Periods } from '../../src/scene/result/periods.ts';
+import { Periods } from '#engine/scene/result/periods.ts';
 
 test('a period says "so far" until it has ended', () => {
   const periods = new Periods();

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { getEdge } from '../../src/scene/edges.ts';
-import { contains } from '../../src/scene/parts/box.ts';
-import type { Scene } from '../../src/scene/scene.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { SETUP_IDS } from '../support/playground/driver.ts';
+import { getEdge } from '#engine/scene/edges.ts';
+import { contains } from '#engine/scene/parts/box.ts';
+import type { Scene } from '#engine/scene/scene.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { SETUP_IDS } from '../../support/playground/driver.ts';
 import {
   findHiddenPhotos,
   findMovedProcesses,

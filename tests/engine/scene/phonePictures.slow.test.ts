@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { SceneLayout } from '../../src/scene/buildScene.ts';
-import type { Scene } from '../../src/scene/scene.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import type { WorldView } from '../../src/simulation/kernel/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { IS_FULL_SWEEP } from '../support/fullSweep.ts';
-import { SETUP_IDS } from '../support/playground/driver.ts';
+import type { SceneLayout } from '#engine/scene/buildScene.ts';
+import type { Scene } from '#engine/scene/scene.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { WorldView } from '#engine/simulation/kernel/types.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { IS_FULL_SWEEP } from '../../support/fullSweep.ts';
+import { SETUP_IDS } from '../../support/playground/driver.ts';
 import {
   collectText,
   findCutOffText,

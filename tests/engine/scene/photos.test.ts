@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { Painter } from '../../src/scene/painter.ts';
-import { getPhotoSubject } from '../../src/scene/parts/photo.ts';
-import type { Mark } from '../../src/scene/scene.ts';
-import { type DiscProps, disc } from '../../src/scene/shapes/disc.ts';
-import { album } from '../../src/scene/shapes/shelf.ts';
-import { getPhotoName } from '../../src/worlds/shared/model/workItem.ts';
+import { Painter } from '#engine/scene/painter.ts';
+import { getPhotoSubject } from '#engine/scene/parts/photo.ts';
+import type { Mark } from '#engine/scene/scene.ts';
+import { type DiscProps, disc } from '#engine/scene/shapes/disc.ts';
+import { album } from '#engine/scene/shapes/shelf.ts';
+import { getPhotoName } from '#worlds/common/model/workItem.ts';
 
 const flattenMarks = (marks: readonly Mark[]): readonly Mark[] =>
   marks.flatMap((mark) => [mark, ...flattenMarks(mark.marks ?? [])]);

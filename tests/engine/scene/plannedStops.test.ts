@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { getTextBox } from '../../src/scene/faultMarks.ts';
-import { overlapArea } from '../../src/scene/parts/box.ts';
-import type { Viewport } from '../../src/scene/scene.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { createStopScenario } from '../support/plannedStops.ts';
+import { getTextBox } from '#engine/scene/faultMarks.ts';
+import { overlapArea } from '#engine/scene/parts/box.ts';
+import type { Viewport } from '#engine/scene/scene.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { createStopScenario } from '../../support/plannedStops.ts';
 import { getPreset, getTexts, LAPTOP, PHONE, runTo } from './support.ts';
 
 const DEPLOY = [{ atMs: 4_000, do: 'deploy', downMs: 3_000 }];

@@ -1,9 +1,9 @@
 import { afterAll, describe, expect, it } from 'vitest';
-import type { SimulationSnapshot } from '../../src/simulation/kernel/simulation.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { getLoaders } from '../../src/worlds/registry/loaders.ts';
-import { IS_FULL_SWEEP } from '../support/fullSweep.ts';
+import type { SimulationSnapshot } from '#engine/simulation/kernel/simulation.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { getLoaders } from '#worlds/registry/loaders.ts';
+import { IS_FULL_SWEEP } from '../../support/fullSweep.ts';
 import { findCutOffText, findHiddenCuts, findLayoutProblems } from './layoutProblems.ts';
 import { getPlaygroundCases, PLAYGROUND_SCREENS, PLAYGROUNDS } from './playgroundCases.ts';
 import { getPreset, getTexts, runTo } from './support.ts';

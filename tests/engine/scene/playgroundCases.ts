@@ -1,11 +1,11 @@
-import { selectPlayground } from '../../src/playback/selectPlayground.ts';
-import { getDrawnLinks } from '../../src/scene/cuts.ts';
-import type { Address, WorldView } from '../../src/simulation/kernel/types.ts';
-import { getRowParameters, getSettingCommands } from '../../src/simulation/scenarios/fixRows.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { getLoaders } from '../../src/worlds/registry/loaders.ts';
-import type { Playground } from '../../src/worlds/shared/picture/playground.ts';
-import { stages } from '../support/stages.ts';
+import { getDrawnLinks } from '#engine/scene/cuts.ts';
+import type { Address, WorldView } from '#engine/simulation/kernel/types.ts';
+import { getRowParameters, getSettingCommands } from '#engine/simulation/scenarios/fixRows.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { selectPlayground } from '#runs/playback/selectPlayground.ts';
+import type { Playground } from '#worlds/common/picture/playground.ts';
+import { getLoaders } from '#worlds/registry/loaders.ts';
+import { stages } from '../../support/stages.ts';
 import type { Screen } from './layoutProblems.ts';
 import { createViewport, getPreset, runTo } from './support.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { getDrawnLinks } from '../../src/scene/cuts.ts';
-import type { Scene } from '../../src/scene/scene.ts';
+import { getDrawnLinks } from '#engine/scene/cuts.ts';
+import type { Scene } from '#engine/scene/scene.ts';
 import { createViewport, getPreset, getTexts, runTo } from './support.ts';
 
 /* The room in a picture goes to its subject. */

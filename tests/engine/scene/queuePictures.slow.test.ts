@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { Scene, Viewport } from '../../src/scene/scene.ts';
-import { withTerms } from '../../src/simulation/scenarios/worldTerms.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import type { Scene, Viewport } from '#engine/scene/scene.ts';
+import { withTerms } from '#engine/simulation/scenarios/worldTerms.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { getFadedIds, getLegendTexts, getPreset, getTexts, runTo, SCREENS } from './support.ts';
 
 /* The album, the partitions' labels and the legend, in work queues and streams. */

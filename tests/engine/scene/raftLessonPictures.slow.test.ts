@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Scene } from '../../src/scene/scene.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { pictures } from '../../src/worlds/replicated-queue/teaching/pictures.ts';
+import type { Scene } from '#engine/scene/scene.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { pictures } from '#worlds/raft/teaching/pictures.ts';
 import { findLayoutProblems } from './layoutProblems.ts';
 import { getLegendTexts, getPreset, getTexts, runTo, SCREENS } from './support.ts';
 

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { getOccupiedBoxes } from '../../src/scene/edges.ts';
-import { getTextBox } from '../../src/scene/faultMarks.ts';
-import { findMentions } from '../../src/scene/mentions.ts';
-import { Painter } from '../../src/scene/painter.ts';
-import { contains, getCentre, overlap, type Point } from '../../src/scene/parts/box.ts';
-import type { Mark, Scene } from '../../src/scene/scene.ts';
-import { drawCell, type LogRow, logs } from '../../src/scene/shapes/logs.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { getOccupiedBoxes } from '#engine/scene/edges.ts';
+import { getTextBox } from '#engine/scene/faultMarks.ts';
+import { findMentions } from '#engine/scene/mentions.ts';
+import { Painter } from '#engine/scene/painter.ts';
+import { contains, getCentre, overlap, type Point } from '#engine/scene/parts/box.ts';
+import type { Mark, Scene } from '#engine/scene/scene.ts';
+import { drawCell, type LogRow, logs } from '#engine/scene/shapes/logs.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { createViewport, getLegendTexts, getPreset, getTexts, runTo, SCREENS } from './support.ts';
 
 const getGridMarks = ({ staticObjects }: Scene): Mark[] => staticObjects.flatMap(({ marks }) => marks);

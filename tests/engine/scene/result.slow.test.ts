@@ -1,20 +1,20 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { drawResult, type ResultDrawing } from '../../src/scene/result/drawResult.ts';
-import type { Evidence } from '../../src/scene/result/evidence.ts';
-import type { ResultFact, WorldFacts } from '../../src/scene/result/fact.ts';
-import { isRunTotal } from '../../src/scene/result/selection.ts';
-import { formatAddress } from '../../src/simulation/kernel/addresses.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { loadCatalogue } from '../../src/state/catalogues.ts';
-import { worldLoaders } from '../../src/worlds/registry/loaders.ts';
+import { drawResult, type ResultDrawing } from '#engine/scene/result/drawResult.ts';
+import type { Evidence } from '#engine/scene/result/evidence.ts';
+import type { ResultFact, WorldFacts } from '#engine/scene/result/fact.ts';
+import { isRunTotal } from '#engine/scene/result/selection.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { worldLoaders } from '#worlds/registry/loaders.ts';
+import { IS_FULL_SWEEP } from '../../support/fullSweep.ts';
+import { drawLegibly, getTexts, getWords, STAGES } from '../../support/legibleResult.ts';
 import { GOAL_ATTEMPTS } from '../curriculum/support/goalAttempts.ts';
 import { pressControls } from '../curriculum/support/playGoal.ts';
 import { workshops } from '../curriculum/support/workshops.ts';
-import { IS_FULL_SWEEP } from '../support/fullSweep.ts';
-import { drawLegibly, getTexts, getWords, STAGES } from '../support/legibleResult.ts';
-import '../support/propertySeed.ts';
-import { addPresses, getStill, loadStillSources, readRuns, type Still, tuneByPresses } from '../support/stills.ts';
+import '../../support/propertySeed.ts';
+import { addPresses, getStill, loadStillSources, readRuns, type Still, tuneByPresses } from '../../support/stills.ts';
 
 const hasHighlight = ({ marks }: ResultDrawing) => marks.some(({ attributes }) => attributes.className === 'highlight');
 

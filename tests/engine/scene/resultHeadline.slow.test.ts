@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { drawResult } from '../../src/scene/result/drawResult.ts';
-import { facts } from '../../src/worlds/streams/explanations/result/index.ts';
-import { verdicts } from '../../src/worlds/streams/teaching/verdicts.ts';
-import { getPreset, getStill } from '../support/stills.ts';
+import { drawResult } from '#engine/scene/result/drawResult.ts';
+import { facts } from '#worlds/streams/explanations/result/index.ts';
+import { verdicts } from '#worlds/streams/teaching/verdicts.ts';
+import { getPreset, getStill } from '../../support/stills.ts';
 
 function getHeadline(id: string): string {
   const { still } = getStill(facts, { scenario: getPreset(id), evidence: verdicts[id]!.evidence });

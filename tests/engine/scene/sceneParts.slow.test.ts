@@ -1,5 +1,4 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { startRun } from '../../src/analysis/run.ts';
 import {
   buildScene,
   getSpritePosition,
@@ -7,20 +6,21 @@ import {
   type SceneDescription,
   type SceneLayout,
   type SceneOptions,
-} from '../../src/scene/buildScene.ts';
-import { findNeighbour } from '../../src/scene/hitTest.ts';
-import { getMainAxis } from '../../src/scene/layout.ts';
-import { Painter } from '../../src/scene/painter.ts';
-import { contains, distance, getCentre } from '../../src/scene/parts/box.ts';
-import { placeRing } from '../../src/scene/ring.ts';
-import type { Scene, Viewport } from '../../src/scene/scene.ts';
-import { disc } from '../../src/scene/shapes/disc.ts';
-import { findToolTarget } from '../../src/scene/toolTargets.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { stage as leaderElectionStage } from '../../src/worlds/leader-election/picture/stage.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { stage as workQueueStage } from '../../src/worlds/work-queue/picture/stage.ts';
+} from '#engine/scene/buildScene.ts';
+import { findNeighbour } from '#engine/scene/hitTest.ts';
+import { getMainAxis } from '#engine/scene/layout.ts';
+import { Painter } from '#engine/scene/painter.ts';
+import { contains, distance, getCentre } from '#engine/scene/parts/box.ts';
+import { placeRing } from '#engine/scene/ring.ts';
+import type { Scene, Viewport } from '#engine/scene/scene.ts';
+import { disc } from '#engine/scene/shapes/disc.ts';
+import { findToolTarget } from '#engine/scene/toolTargets.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { stage as leaderElectionStage } from '#worlds/leader-election/picture/stage.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { stage as workQueueStage } from '#worlds/work-queue/picture/stage.ts';
 
 const VIEWPORT: Viewport = { size: { width: 1310, height: 546 }, unit: 1, insets: { top: 52, bottom: 48 } };
 

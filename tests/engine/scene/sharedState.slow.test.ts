@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { contains } from '../../src/scene/parts/box.ts';
-import { estimateNumberWidth } from '../../src/scene/parts/text.ts';
-import type { Mark, Scene, Viewport } from '../../src/scene/scene.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { contains } from '#engine/scene/parts/box.ts';
+import { estimateNumberWidth } from '#engine/scene/parts/text.ts';
+import type { Mark, Scene, Viewport } from '#engine/scene/scene.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { createViewport, getPreset, getTexts, LAPTOP, runTo, SCREENS } from './support.ts';
 
 const NARROW_PHONE = createViewport(360, 437, 0, 48);

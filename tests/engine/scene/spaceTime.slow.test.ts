@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { overlap } from '../../src/scene/parts/box.ts';
-import { estimateTextWidth } from '../../src/scene/parts/text.ts';
-import type { SceneDescription } from '../../src/scene/sceneDescription.ts';
-import { getBandLabelBoxes, getLaneBands } from '../../src/scene/spaceTime/bands.ts';
-import { buildCausalChain, getChainTimeSpan, placeChainLabels } from '../../src/scene/spaceTime/causalChain.ts';
+import { overlap } from '#engine/scene/parts/box.ts';
+import { estimateTextWidth } from '#engine/scene/parts/text.ts';
+import type { SceneDescription } from '#engine/scene/sceneDescription.ts';
+import { getBandLabelBoxes, getLaneBands } from '#engine/scene/spaceTime/bands.ts';
+import { buildCausalChain, getChainTimeSpan, placeChainLabels } from '#engine/scene/spaceTime/causalChain.ts';
 import {
   createTimeScale,
   getTimeAxis,
@@ -12,11 +12,11 @@ import {
   layoutLanes,
   sortByProcessKind,
   toDiagramPoint,
-} from '../../src/scene/spaceTime/lanes.ts';
-import type { LaneDescription, LaneWorld } from '../../src/scene/spaceTime/laneWorld.ts';
-import { type DrawingOptions, layoutMessageLines, SYMBOL_SIZES } from '../../src/scene/spaceTime/messageLines.ts';
-import { findOtherEnd, hitTestDiagram, nearestStop, nextStop } from '../../src/scene/spaceTime/navigation.ts';
-import { placeDiagramOverlay } from '../../src/scene/spaceTime/placeDiagramOverlay.ts';
+} from '#engine/scene/spaceTime/lanes.ts';
+import type { LaneDescription, LaneWorld } from '#engine/scene/spaceTime/laneWorld.ts';
+import { type DrawingOptions, layoutMessageLines, SYMBOL_SIZES } from '#engine/scene/spaceTime/messageLines.ts';
+import { findOtherEnd, hitTestDiagram, nearestStop, nextStop } from '#engine/scene/spaceTime/navigation.ts';
+import { placeDiagramOverlay } from '#engine/scene/spaceTime/placeDiagramOverlay.ts';
 import {
   createTimeWindow,
   getTimeTicks,
@@ -26,23 +26,23 @@ import {
   type TimeWindow,
   windowAround,
   zoomWindow,
-} from '../../src/scene/spaceTime/timeWindow.ts';
-import { getLastPartition, TraceSegment } from '../../src/scene/spaceTime/traceSegment.ts';
+} from '#engine/scene/spaceTime/timeWindow.ts';
+import { getLastPartition, TraceSegment } from '#engine/scene/spaceTime/traceSegment.ts';
 import {
   createAddress,
   createSimulation,
   type Simulation,
   type TraceEntry,
   type WorldView,
-} from '../../src/simulation/kernel/index.ts';
-import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
-import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
-import { isPlaygroundPreset } from '../../src/simulation/scenarios/playgroundPreset.ts';
-import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { worldLoaders } from '../../src/worlds/registry/loaders.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { stages } from '../support/stages.ts';
+} from '#engine/simulation/kernel/index.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
+import { toKernelScript } from '#engine/simulation/scenarios/scenario.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { worldLoaders } from '#worlds/registry/loaders.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { stages } from '../../support/stages.ts';
 
 const viewport = fc
   .record({

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { Scene } from '../../src/scene/scene.ts';
-import { getProcess } from '../../src/simulation/kernel/processLookup.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { type StreamsTotals, streamsTotals } from '../../src/worlds/streams/model/metrics/totals.ts';
-import type { View } from '../../src/worlds/streams/model/types.ts';
-import { getForecast } from '../../src/worlds/streams/picture/forecast.ts';
+import type { Scene } from '#engine/scene/scene.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { type StreamsTotals, streamsTotals } from '#worlds/streams/model/metrics/totals.ts';
+import type { View } from '#worlds/streams/model/types.ts';
+import { getForecast } from '#worlds/streams/picture/forecast.ts';
 import { getPreset, getTexts, LAPTOP, PHONE, runTo } from './support.ts';
 
 function createScenario(parameters: Scenario['parameters'], script: Scenario['script'] = []): Scenario {

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import type { Mark, Scene, Viewport } from '../../src/scene/scene.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getLog } from '../../src/worlds/streams/model/protocol/broker.ts';
-import { getCommittedOffset } from '../../src/worlds/streams/model/protocol/coordinator.ts';
-import { CUSTOMERS } from '../../src/worlds/streams/model/protocol/partitioner.ts';
-import { getGroup, getLag, getTopics } from '../../src/worlds/streams/model/queries.ts';
-import type { View } from '../../src/worlds/streams/model/types.ts';
-import { getShownPartitions } from '../../src/worlds/streams/picture/arrangement.ts';
-import { getNarration } from '../support/sharedRuns.ts';
+import type { Mark, Scene, Viewport } from '#engine/scene/scene.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getLog } from '#worlds/streams/model/protocol/broker.ts';
+import { getCommittedOffset } from '#worlds/streams/model/protocol/coordinator.ts';
+import { CUSTOMERS } from '#worlds/streams/model/protocol/partitioner.ts';
+import { getGroup, getLag, getTopics } from '#worlds/streams/model/queries.ts';
+import type { View } from '#worlds/streams/model/types.ts';
+import { getShownPartitions } from '#worlds/streams/picture/arrangement.ts';
+import { getNarration } from '../../support/sharedRuns.ts';
 import { createViewport, getPreset, getTexts, runTo } from './support.ts';
 
 const createProjector = (width: number, height: number, unit: number): Viewport => ({

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { Mark, Scene } from '../../src/scene/scene.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { withTerms } from '../../src/simulation/scenarios/worldTerms.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import type { Mark, Scene } from '#engine/scene/scene.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { withTerms } from '#engine/simulation/scenarios/worldTerms.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { findCutOffText, findHiddenCuts, findLayoutProblems, type Screen } from './layoutProblems.ts';
 import { createViewport, getPreset, getTexts, runTo } from './support.ts';
 

@@ -5,15 +5,15 @@ import {
   type SceneDescription,
   type SceneLayout,
   type SceneOptions,
-} from '../../src/scene/buildScene.ts';
-import { isDeepEqual } from '../../src/scene/parts/isDeepEqual.ts';
-import type { Mark, Scene, Viewport } from '../../src/scene/scene.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { startPictureRun } from '../support/leanRuns.ts';
-import { stages } from '../support/stages.ts';
+} from '#engine/scene/buildScene.ts';
+import { isDeepEqual } from '#engine/scene/parts/isDeepEqual.ts';
+import type { Mark, Scene, Viewport } from '#engine/scene/scene.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { startPictureRun } from '../../support/leanRuns.ts';
+import { stages } from '../../support/stages.ts';
 
 export const createViewport = (width: number, height: number, top = 0, bottom = 0): Viewport => ({
   size: { width, height },

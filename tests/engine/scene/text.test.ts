@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { fitText } from '../../src/scene/parts/text.ts';
-import { breakLines } from '../../src/scene/result/sheet.ts';
+import { fitText } from '#engine/scene/parts/text.ts';
+import { breakLines } from '#engine/scene/result/sheet.ts';
 
 const QUANTITIES = ['250 ms', '1.5 s', '1.5\u00a0s', '12 min', '60%', '20 jobs/s', '1,200'];
 

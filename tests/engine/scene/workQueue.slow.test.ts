@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { getDrawnLinks } from '../../src/scene/cuts.ts';
-import type { Scene } from '../../src/scene/scene.ts';
-import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { getNarration } from '../support/sharedRuns.ts';
+import { getDrawnLinks } from '#engine/scene/cuts.ts';
+import type { Scene } from '#engine/scene/scene.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { getNarration } from '../../support/sharedRuns.ts';
 import { findCutOffText, findHiddenCuts, findLayoutProblems } from './layoutProblems.ts';
 import { createViewport, getFadedIds, getPreset, getTexts, LAPTOP, runTo, SCREENS } from './support.ts';
 

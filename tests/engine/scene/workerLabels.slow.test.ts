@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { getTextBox } from '../../src/scene/faultMarks.ts';
-import { findMentions } from '../../src/scene/mentions.ts';
-import { type Box, contains, overlap } from '../../src/scene/parts/box.ts';
-import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { getTextBox } from '#engine/scene/faultMarks.ts';
+import { findMentions } from '#engine/scene/mentions.ts';
+import { type Box, contains, overlap } from '#engine/scene/parts/box.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { createViewport, getPreset, getTexts, runTo, SCREENS } from './support.ts';
 
 const ABOVE_VERDICT = {

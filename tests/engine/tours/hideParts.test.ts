@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { QueueLaneProps } from '../../src/scene/shapes/lane.ts';
-import { hideParts } from '../../src/tours/hideParts.ts';
-import type { WorkQueue } from '../../src/worlds/work-queue/model/types.ts';
-import { stage } from '../../src/worlds/work-queue/play.ts';
+import type { QueueLaneProps } from '#engine/scene/shapes/lane.ts';
+import { hideParts } from '#engine/tours/hideParts.ts';
+import type { WorkQueue } from '#worlds/work-queue/model/types.ts';
+import { stage } from '#worlds/work-queue/play.ts';
 import { getPreset, getTexts, LAPTOP, runTo, SCREENS } from '../scene/support.ts';
 
 type Part = 'workers' | 'worker 2' | 'title' | 'submissions';

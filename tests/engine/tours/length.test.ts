@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { openBeat } from '../../src/tours/path.ts';
-import type { Clip } from '../../src/tours/screen.ts';
-import type { Tour } from '../../src/tours/tour.ts';
-import { runTrial } from '../../src/tours/trial.ts';
-import { sumBy } from '../../src/utils/math.ts';
-import { tourLoaders } from '../../src/worlds/registry/tourLoaders.ts';
-import { TOURS } from '../../src/worlds/registry/tours.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { openBeat } from '#engine/tours/path.ts';
+import type { Clip } from '#engine/tours/screen.ts';
+import type { Tour } from '#engine/tours/tour.ts';
+import { runTrial } from '#engine/tours/trial.ts';
+import { tourLoaders } from '#worlds/registry/tourLoaders.ts';
+import { TOURS } from '#worlds/registry/tours.ts';
 
 /* An estimate, not a measurement of readers. */
 const WORDS_PER_MINUTE = 200;

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { getProcesses } from '../../src/simulation/kernel/processLookup.ts';
-import type { WorldView } from '../../src/simulation/kernel/types.ts';
-import { extendPath, getChoices, openBeat, replayChoices } from '../../src/tours/path.ts';
-import { isLastScreen } from '../../src/tours/screen.ts';
-import { startFrom } from '../../src/tours/start.ts';
-import type { Beat, Tour } from '../../src/tours/tour.ts';
-import type { WorkQueue } from '../../src/worlds/work-queue/model/types.ts';
-import { catalogue, stage } from '../../src/worlds/work-queue/play.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { WorldView } from '#engine/simulation/kernel/types.ts';
+import { extendPath, getChoices, openBeat, replayChoices } from '#engine/tours/path.ts';
+import { isLastScreen } from '#engine/tours/screen.ts';
+import { startFrom } from '#engine/tours/start.ts';
+import type { Beat, Tour } from '#engine/tours/tour.ts';
+import type { WorkQueue } from '#worlds/work-queue/model/types.ts';
+import { catalogue, stage } from '#worlds/work-queue/play.ts';
 
 /** The addresses of the crashed workers. */
 type Down = readonly string[];

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { buildScene, layoutScene } from '../../src/scene/buildScene.ts';
-import type { Box } from '../../src/scene/parts/box.ts';
-import { openBeat } from '../../src/tours/path.ts';
-import { getPicture } from '../../src/tours/picture.ts';
-import type { Tour } from '../../src/tours/tour.ts';
-import { tour as raft } from '../../src/worlds/replicated-queue/teaching/tour/tour.ts';
-import { tour as streams } from '../../src/worlds/streams/teaching/tour/tour.ts';
+import { buildScene, layoutScene } from '#engine/scene/buildScene.ts';
+import type { Box } from '#engine/scene/parts/box.ts';
+import { openBeat } from '#engine/tours/path.ts';
+import { getPicture } from '#engine/tours/picture.ts';
+import type { Tour } from '#engine/tours/tour.ts';
+import { tour as raft } from '#worlds/raft/teaching/tour/tour.ts';
+import { tour as streams } from '#worlds/streams/teaching/tour/tour.ts';
 
 /** The room for the picture at 320 × 568, below a sentence of five lines. */
 const VIEWPORT = {

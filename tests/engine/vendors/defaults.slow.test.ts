@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { STACKS, type StackId } from '../../src/vendors/stacks.ts';
-import { VENDOR_ROWS } from '../../src/vendors/table.ts';
-import { writeVendorValue } from '../../src/vendors/writeValue.ts';
-import { runCli } from '../support/runCli.ts';
+import { STACKS, type StackId } from '#engine/vendors/stacks.ts';
+import { VENDOR_ROWS } from '#engine/vendors/table.ts';
+import { writeVendorValue } from '#engine/vendors/writeValue.ts';
+import { runCli } from '../../support/runCli.ts';
 
 /** A run without faults. Kafka's default of one partition can serve only a light load. */
 const RUNS: Record<string, string> = {

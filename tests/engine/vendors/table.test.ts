@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { streamSettings } from '../../src/curriculum/reference/streamServices.ts';
-import { checkParameter } from '../../src/simulation/scenarios/parameters.ts';
-import { getVendorRow } from '../../src/vendors/lookup.ts';
-import { convertVendorValue } from '../../src/vendors/readValue.ts';
-import { STACKS, type StackId } from '../../src/vendors/stacks.ts';
-import { VENDOR_ROWS } from '../../src/vendors/table.ts';
-import { writeVendorValue } from '../../src/vendors/writeValue.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { streamSettings } from '#engine/curriculum/reference/streamServices.ts';
+import { checkParameter } from '#engine/simulation/scenarios/parameters.ts';
+import { getVendorRow } from '#engine/vendors/lookup.ts';
+import { convertVendorValue } from '#engine/vendors/readValue.ts';
+import { STACKS, type StackId } from '#engine/vendors/stacks.ts';
+import { VENDOR_ROWS } from '#engine/vendors/table.ts';
+import { writeVendorValue } from '#engine/vendors/writeValue.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
 const findSetting = (world: string, setting: string) =>
   catalogue.worlds.find(({ id }) => id === world)?.parameters.find(({ name }) => name === setting);

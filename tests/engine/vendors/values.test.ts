@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { getFixVendorKeys } from '../../src/analysis/fixes/vendorKeys.ts';
-import { formatVendorValue } from '../../src/vendors/formatDefault.ts';
-import { getVendorRow } from '../../src/vendors/lookup.ts';
-import { convertVendorValue } from '../../src/vendors/readValue.ts';
-import { writeVendorValue } from '../../src/vendors/writeValue.ts';
+import { formatVendorValue } from '#engine/vendors/formatDefault.ts';
+import { getVendorRow } from '#engine/vendors/lookup.ts';
+import { convertVendorValue } from '#engine/vendors/readValue.ts';
+import { writeVendorValue } from '#engine/vendors/writeValue.ts';
+import { getFixVendorKeys } from '#runs/analysis/fixes/vendorKeys.ts';
 
 // The expected values are those of GetValue<TimeSpan> in .NET 10's configuration.
 describe('a TimeSpan', () => {

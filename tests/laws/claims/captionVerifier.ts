@@ -1,4 +1,4 @@
-import type { Address } from '../../../src/simulation/kernel/types.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { DURATION_PATTERN, isRoundingOf } from '../../support/durations.ts';
 import type { GroundTruth } from './groundTruth.ts';
 

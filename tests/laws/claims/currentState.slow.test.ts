@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { getWorld, worlds } from '../../../src/worlds/registry/worlds.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld, worlds } from '#worlds/registry/worlds.ts';
 import { lawOptions } from '../../support/generatedScenario.ts';
 import { openFirstSide } from '../../support/openLink.ts';
 import { findFalseStatements } from './findFalseStatements.ts';

@@ -1,8 +1,8 @@
-import type { Simulation } from '../../../src/simulation/kernel/simulation.ts';
-import type { Address } from '../../../src/simulation/kernel/types.ts';
-import type { Band } from '../../../src/simulation/metrics/metric.ts';
-import type { World } from '../../../src/simulation/scenarios/types.ts';
-import { entriesFrom } from '../../../src/worlds/replicated-queue/model/protocol/log.ts';
+import type { Simulation } from '#engine/simulation/kernel/simulation.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import type { Band } from '#engine/simulation/metrics/metric.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
+import { entriesFrom } from '#worlds/raft/model/protocol/log.ts';
 import { stages } from '../../support/stages.ts';
 import type { GroundTruth } from './groundTruth.ts';
 import { getActingLeaders, getLeadersWithQuorum, getQueuedJobs } from './headlines.ts';

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { startRun } from '../../../src/analysis/run.ts';
-import { createSession, type Session } from '../../../src/playback/session.ts';
-import type { Fold, Micros } from '../../../src/simulation/kernel/types.ts';
-import type { Metric } from '../../../src/simulation/metrics/metric.ts';
-import { getSideScenario } from '../../../src/simulation/scenarios/compare.ts';
-import type { Scenario, World } from '../../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { getWorld, worlds } from '../../../src/worlds/registry/worlds.ts';
+import type { Fold, Micros } from '#engine/simulation/kernel/types.ts';
+import type { Metric } from '#engine/simulation/metrics/metric.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { createSession, type Session } from '#runs/playback/session.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld, worlds } from '#worlds/registry/worlds.ts';
 import { lawOptions } from '../../support/generatedScenario.ts';
 import { arbitraryUserRun } from './userRuns.ts';
 

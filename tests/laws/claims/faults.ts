@@ -1,4 +1,4 @@
-import type { Address, TraceEntry } from '../../../src/simulation/kernel/types.ts';
+import type { Address, TraceEntry } from '#engine/simulation/kernel/types.ts';
 import {
   type CaptionVerifier,
   DURATION,

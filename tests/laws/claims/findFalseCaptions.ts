@@ -1,5 +1,5 @@
-import type { Caption } from '../../../src/narration/types.ts';
-import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
+import type { Caption } from '#engine/narration/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import type { CaptionVerifier } from './captionVerifier.ts';
 import { distributionVerifiers } from './distribution.ts';
 import { faultVerifiers } from './faults.ts';

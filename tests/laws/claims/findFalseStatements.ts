@@ -1,7 +1,7 @@
-import { getMetricValues } from '../../../src/analysis/run.ts';
-import type { MetricValue } from '../../../src/simulation/metrics/metric.ts';
-import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { getWorld } from '../../../src/worlds/registry/worlds.ts';
+import type { MetricValue } from '#engine/simulation/metrics/metric.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { getMetricValues } from '#runs/analysis/run.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { DURATION_PATTERN, isRoundingOf } from '../../support/durations.ts';
 import { findFalseBands, findFalseNodeLabels, findFalseSideLabels, findMisplacedJobs } from './currentState.ts';
 import { GroundTruthRun } from './groundTruthRun.ts';

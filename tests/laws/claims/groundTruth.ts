@@ -1,5 +1,5 @@
-import type { Address, ProcessView, TraceEntry, WorldView } from '../../../src/simulation/kernel/types.ts';
-import type { Band } from '../../../src/simulation/metrics/metric.ts';
+import type { Address, ProcessView, TraceEntry, WorldView } from '#engine/simulation/kernel/types.ts';
+import type { Band } from '#engine/simulation/metrics/metric.ts';
 
 type Where = Readonly<Record<string, unknown>>;
 

@@ -1,10 +1,10 @@
-import { recordRunCached } from '../../../src/analysis/recordRunCached.ts';
-import { getMetricValues } from '../../../src/analysis/run.ts';
-import type { Simulation } from '../../../src/simulation/kernel/simulation.ts';
-import { microsToMs, msToMicros } from '../../../src/simulation/kernel/time.ts';
-import type { WorldView } from '../../../src/simulation/kernel/types.ts';
-import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { getWorld } from '../../../src/worlds/registry/worlds.ts';
+import type { Simulation } from '#engine/simulation/kernel/simulation.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { WorldView } from '#engine/simulation/kernel/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { recordRunCached } from '#runs/analysis/recordRunCached.ts';
+import { getMetricValues } from '#runs/analysis/run.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { startPictureRun } from '../../support/leanRuns.ts';
 import { GroundTruth } from './groundTruth.ts';
 

@@ -1,4 +1,4 @@
-import type { Address } from '../../../src/simulation/kernel/types.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { GroundTruth } from './groundTruth.ts';
 import { getTotalLag } from './streams.ts';
 import { countCommittedLikes, countDuplicateLikes } from './verdicts/likes.ts';

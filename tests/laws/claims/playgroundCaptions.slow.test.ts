@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { WindowNarrator } from '../../../src/analysis/windowNarrator.ts';
-import { type CaptionWindow, getCaptionWindows, joinWindows } from '../../../src/narration/captionWindow.ts';
-import type { Caption } from '../../../src/narration/types.ts';
-import { microsToMs, msToMicros } from '../../../src/simulation/kernel/time.ts';
-import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { getWorld } from '../../../src/worlds/registry/worlds.ts';
+import { type CaptionWindow, getCaptionWindows, joinWindows } from '#engine/narration/captionWindow.ts';
+import type { Caption } from '#engine/narration/types.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { WindowNarrator } from '#runs/analysis/windowNarrator.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { lawOptions } from '../../support/generatedScenario.ts';
 import { SETUP_IDS } from '../../support/playground/driver.ts';
 import { findFalseCaptions } from './findFalseCaptions.ts';

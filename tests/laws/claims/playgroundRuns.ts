@@ -1,11 +1,11 @@
 import fc from 'fast-check';
-import { createSession, type Session } from '../../../src/playback/session.ts';
-import type { Command, WorldView } from '../../../src/simulation/kernel/types.ts';
-import { getSettingCommands, listOtherSettings } from '../../../src/simulation/scenarios/fixRows.ts';
-import { readSlider } from '../../../src/simulation/scenarios/sliders.ts';
-import type { World } from '../../../src/simulation/scenarios/types.ts';
-import { getWorld } from '../../../src/worlds/registry/worlds.ts';
-import type { Playground } from '../../../src/worlds/shared/picture/playground.ts';
+import type { Command, WorldView } from '#engine/simulation/kernel/types.ts';
+import { getSettingCommands, listOtherSettings } from '#engine/simulation/scenarios/fixRows.ts';
+import { readSlider } from '#engine/simulation/scenarios/sliders.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
+import { createSession, type Session } from '#runs/playback/session.ts';
+import type { Playground } from '#worlds/common/picture/playground.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { getPlayground, getPlaygroundPreset } from '../../support/playground/driver.ts';
 
 /** A gesture after some viewing time. The numbers, from 0 to 1, choose among the gestures that are possible by then. */

@@ -1,4 +1,4 @@
-import type { Address } from '../../../src/simulation/kernel/types.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import {
   type CaptionVerifier,
   DURATION,

@@ -1,6 +1,6 @@
-import type { TraceEntry } from '../../../src/simulation/kernel/types.ts';
-import type { Database } from '../../../src/worlds/shared-state/model/sql/execute.ts';
-import type { Columns } from '../../../src/worlds/shared-state/model/sql/statement.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { Database } from '#worlds/shared-state/model/sql/execute.ts';
+import type { Columns } from '#worlds/shared-state/model/sql/statement.ts';
 import {
   type CaptionVerifier,
   DURATION,

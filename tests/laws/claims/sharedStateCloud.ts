@@ -1,5 +1,5 @@
-import { getRow } from '../../../src/worlds/shared-state/model/sql/tables.ts';
-import type { Entry, Kind } from '../../../src/worlds/shared-state/model/types.ts';
+import { getRow } from '#worlds/shared-state/model/sql/tables.ts';
+import type { Entry, Kind } from '#worlds/shared-state/model/types.ts';
 import { type CaptionVerifier, haveEntry, parseOrdinal, parseProcess, verifier } from './captionVerifier.ts';
 import type { GroundTruth } from './groundTruth.ts';
 import { getStoredRows } from './verdicts/sharedState.ts';

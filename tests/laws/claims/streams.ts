@@ -1,9 +1,9 @@
-import type { Address } from '../../../src/simulation/kernel/types.ts';
-import type { BrokerDisk } from '../../../src/worlds/streams/model/protocol/broker.ts';
-import type { ConsumerData } from '../../../src/worlds/streams/model/protocol/consumer.ts';
-import type { Group, Member } from '../../../src/worlds/streams/model/protocol/coordinator.ts';
-import type { MemberAssignment, OffsetChange } from '../../../src/worlds/streams/model/protocol/facts.ts';
-import type { LogRecord, Partition } from '../../../src/worlds/streams/model/protocol/records.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import type { BrokerDisk } from '#worlds/streams/model/protocol/broker.ts';
+import type { ConsumerData } from '#worlds/streams/model/protocol/consumer.ts';
+import type { Group, Member } from '#worlds/streams/model/protocol/coordinator.ts';
+import type { MemberAssignment, OffsetChange } from '#worlds/streams/model/protocol/facts.ts';
+import type { LogRecord, Partition } from '#worlds/streams/model/protocol/records.ts';
 import {
   type CaptionVerifier,
   DURATION,

@@ -1,5 +1,5 @@
 import type fc from 'fast-check';
-import type { Scenario, World } from '../../../src/simulation/scenarios/types.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
 import { arbitraryUserInteraction, playUserInteraction } from '../../support/userInteractions.ts';
 import { getLibrarySides } from './verdicts/eitherSide.ts';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { getWorld, worlds } from '../../../src/worlds/registry/worlds.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { getWorld, worlds } from '#worlds/registry/worlds.ts';
 import { lawOptions } from '../../support/generatedScenario.ts';
 import { arbitraryStreamsChaos } from '../../support/streamsChaos.ts';
 import { distributionOracles } from './verdicts/distribution.ts';

@@ -2,15 +2,15 @@ import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import axe from 'axe-core';
 import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { readPins } from '../../scripts/pins/store.ts';
-import { App } from '../../src/app/App.tsx';
-import { parseRoute } from '../../src/state/route.ts';
-import { saveWorkshopPlace } from '../../src/state/workshopProgress.ts';
-import { preloadModules } from '../../src/ui/index.ts';
-import { lessons } from '../../src/worlds/registry/lessons.ts';
-import { outages } from '../../src/worlds/registry/outages.ts';
-import { scenarioBands } from '../../src/worlds/registry/scenarios/scenarioBands.prepared.ts';
-import { isListed, worldIndex } from '../../src/worlds/registry/worldIndex.ts';
+import { App } from '#page/app/App.tsx';
+import { parseRoute } from '#page/state/route.ts';
+import { saveWorkshopPlace } from '#page/state/workshopProgress.ts';
+import { preloadModules } from '#page/ui/index.ts';
+import { lessons } from '#worlds/registry/lessons.ts';
+import { outages } from '#worlds/registry/outages.ts';
+import { scenarioBands } from '#worlds/registry/scenarios/scenarioBands.prepared.ts';
+import { isListed, worldIndex } from '#worlds/registry/worldIndex.ts';
+import { readPins } from '../../../scripts/pins/store.ts';
 
 // Preload the lazy modules once, so that no test waits for their transform.
 beforeAll(() => preloadModules());

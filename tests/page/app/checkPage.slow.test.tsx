@@ -3,10 +3,10 @@ import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { beforeEach, expect, it } from 'vitest';
-import CheckPage from '../../src/app/pages/check/CheckPage.tsx';
-import { useFormStore } from '../../src/app/pages/check/formStore.ts';
-import { STACK_CHECKS } from '../../src/config-check/stacks.ts';
-import { openLink } from '../../src/state/openLink.ts';
+import CheckPage from '#page/app/pages/check/CheckPage.tsx';
+import { useFormStore } from '#page/app/pages/check/formStore.ts';
+import { openLink } from '#page/state/openLink.ts';
+import { STACK_CHECKS } from '#tools/config-check/stacks.ts';
 
 const CHECKED_STACKS = STACK_CHECKS.map(({ id }) => id);
 const FILE = 'Paste your configuration (optional)';
@@ -85,7 +85,7 @@ it('reads a chosen UTF-16 file, and keeps the form when the page is left', async
 });
 
 const getCase = (path: string) =>
-  new File([readFileSync(join(process.cwd(), 'tests/config-check/reader/cases', path))], basename(path));
+  new File([readFileSync(join(process.cwd(), 'tests/tools/config-check/reader/cases', path))], basename(path));
 const choose = (...files: File[]) => fireEvent.change(document.querySelector('[type=file]')!, { target: { files } });
 
 it('takes the stack from the files, and offers each subject with its number of findings', async () => {

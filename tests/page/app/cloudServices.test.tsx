@@ -1,10 +1,10 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
-import CloudPage from '../../src/app/pages/CloudPage.tsx';
-import { findResults } from '../../src/app/search/results.ts';
-import { getServiceHref, SERVICE_IDS } from '../../src/state/serviceLinks.ts';
-import { library } from '../../src/worlds/registry/library.ts';
-import { scenarioBands } from '../../src/worlds/registry/scenarios/scenarioBands.prepared.ts';
+import CloudPage from '#page/app/pages/CloudPage.tsx';
+import { findResults } from '#page/app/search/results.ts';
+import { getServiceHref, SERVICE_IDS } from '#page/state/serviceLinks.ts';
+import { library } from '#worlds/registry/library.ts';
+import { scenarioBands } from '#worlds/registry/scenarios/scenarioBands.prepared.ts';
 
 const getQuery = (href: string) => new URLSearchParams(href.split('?')[1]);
 const findScenario = (href: string) => library.find(({ preset }) => preset === getQuery(href).get('s'));

@@ -1,9 +1,9 @@
 import { cleanup, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, test } from 'vitest';
-import { failurePages } from '../../src/app/failurePages.prepared.ts';
-import TroubleshootPage from '../../src/app/pages/troubleshoot/TroubleshootPage.tsx';
-import { parseRoute } from '../../src/state/route.ts';
+import { failurePages } from '#page/app/failurePages.prepared.ts';
+import TroubleshootPage from '#page/app/pages/troubleshoot/TroubleshootPage.tsx';
+import { parseRoute } from '#page/state/route.ts';
 
 afterEach(() => {
   cleanup();

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { expect, test } from 'vitest';
 
-const ROOT = join(import.meta.dirname, '../..');
+const ROOT = join(import.meta.dirname, '../../..');
 
 /** The static imports of a file, without type-only and lazy imports. */
 function getStaticImports(file: string): string[] {
@@ -27,9 +27,9 @@ function getReachableFiles(...files: string[]): Set<string> {
 }
 
 test('no world, scenario library or lesson is imported eagerly', () => {
-  const reached = getReachableFiles('src/app/main.tsx', 'src/features/player/PlayerPage.tsx');
+  const reached = getReachableFiles('src/page/app/main.tsx', 'src/page/features/player/PlayerPage.tsx');
   expect(reached).toContain('src/worlds/registry/worldIndex.ts');
-  expect(reached).toContain('src/features/player/Player.tsx');
+  expect(reached).toContain('src/page/features/player/Player.tsx');
   const lazyPatterns = [
     /^src\/worlds\/registry\/(worlds|library|explanations|harms|stages|lessons|exercises|workshops\/contents)\.ts$/,
     /^src\/worlds\/(?!registry\/)[\w-]+\//,

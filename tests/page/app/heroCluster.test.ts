@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { getClusterStatus, killServer, openCluster, superviseCluster } from '../../src/app/front/heroCluster.ts';
-import type { Session } from '../../src/playback/session.ts';
-import { catalogue } from '../../src/worlds/replicated-queue/play.ts';
+import { getClusterStatus, killServer, openCluster, superviseCluster } from '#page/app/front/heroCluster.ts';
+import type { Session } from '#runs/playback/session.ts';
+import { catalogue } from '#worlds/raft/play.ts';
 
 /** Plays for some viewing time, in frames of 100 ms. */
 function watch(session: Session, seconds: number, until = () => false): void {

@@ -3,10 +3,10 @@
 import { File } from 'node:buffer';
 import { fireEvent, render, screen } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
-import { FileHost } from '../../src/app/FileHost.tsx';
-import { ImportPage } from '../../src/app/pages/ImportPage.tsx';
-import { logSources } from '../../src/log-parser/file/logSources.ts';
-import { useFileDialog } from '../../src/state/fileDialog.ts';
+import { FileHost } from '#page/app/FileHost.tsx';
+import { ImportPage } from '#page/app/pages/ImportPage.tsx';
+import { useFileDialog } from '#page/state/fileDialog.ts';
+import { logSources } from '#tools/log-parser/file/logSources.ts';
 
 it('copies the snippet for the chosen system', async () => {
   const writeText = vi.fn(async () => {});

@@ -2,18 +2,18 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
-import { resolveSiteUrl } from '../../src/cli/input.ts';
-import { readLink } from '../../src/simulation/scenarios/link.ts';
-import { parseLessonQuery, validateLessonQuery } from '../../src/state/lessonQuery.ts';
-import { queryToLink } from '../../src/state/queryLink.ts';
-import { parseRoute } from '../../src/state/route.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { resolveSiteUrl } from '#cli/input.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { parseLessonQuery, validateLessonQuery } from '#page/state/lessonQuery.ts';
+import { queryToLink } from '#page/state/queryLink.ts';
+import { parseRoute } from '#page/state/route.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
 /* Links mangled by mail, chat apps and trackers must still open the same run, in the page and in the CLI. */
 
 const SITE = 'https://example.org/lockstep/';
 
-const released = readFileSync(join(import.meta.dirname, '../simulation/scenarios/links/1.0.0.jsonl'), 'utf8')
+const released = readFileSync(join(import.meta.dirname, '../../engine/simulation/scenarios/links/1.0.0.jsonl'), 'utf8')
   .trim()
   .split('\n')
   .map((line): string => JSON.parse(line).link);

@@ -2,8 +2,8 @@
 import { File } from 'node:buffer';
 import { fireEvent, render, screen, waitFor } from '@testing-library/react';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { App } from '../../src/app/App.tsx';
-import { useFileDialog } from '../../src/state/fileDialog.ts';
+import { App } from '#page/app/App.tsx';
+import { useFileDialog } from '#page/state/fileDialog.ts';
 
 const toFile = (content: object) => new File([JSON.stringify(content)], 'download');
 const drop = async (file: File) => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { failurePages, type Page } from '../../src/app/failurePages.prepared.ts';
-import { collectProse } from '../support/prose.ts';
+import { failurePages, type Page } from '#page/app/failurePages.prepared.ts';
+import { collectProse } from '../../support/prose.ts';
 
 /* An error text brings a product's users to a page, so the page needs a check and a fix that they can use. */
 

@@ -1,10 +1,10 @@
 import { beforeAll, expect, test } from 'vitest';
-import { listDistinctCases } from '../../scripts/pins/snapshots.ts';
-import { readPins } from '../../scripts/pins/store.ts';
-import { loadCatalogue } from '../../src/state/catalogues.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { listDistinctCases } from '../../../scripts/pins/snapshots.ts';
+import { readPins } from '../../../scripts/pins/store.ts';
+import { readLinkedCard, readLinkedQuestion } from '../../support/releasedCardLinks.ts';
 import { setUpPlayer } from '../features/player/player.tsx';
-import { readLinkedCard, readLinkedQuestion } from '../support/releasedCardLinks.ts';
 
 /* `card=message-250` and `event=40` are positions in a run. One more trace entry or event would make them open something else. */
 

@@ -1,19 +1,19 @@
 import { render, screen, waitFor } from '@testing-library/react';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { listDistinctCases } from '../../scripts/pins/snapshots.ts';
-import { readPins } from '../../scripts/pins/store.ts';
-import { App } from '../../src/app/App.tsx';
-import { failurePages, failureRedirects } from '../../src/app/failurePages.prepared.ts';
-import TroubleshootPage from '../../src/app/pages/troubleshoot/TroubleshootPage.tsx';
-import { getExampleScenario } from '../../src/failures/exampleScenario.ts';
-import { type FailureGroup, GROUP_TITLES } from '../../src/failures/groups.ts';
-import { readLink } from '../../src/simulation/scenarios/link.ts';
-import { parseRoute } from '../../src/state/route.ts';
-import { preloadModules } from '../../src/ui/index.ts';
-import { failureNames } from '../../src/worlds/registry/failureNames.prepared.ts';
-import { failureTextsByWorld } from '../../src/worlds/registry/failureTexts.ts';
-import { getForWorld } from '../../src/worlds/registry/ids.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { getExampleScenario } from '#engine/failures/exampleScenario.ts';
+import { type FailureGroup, GROUP_TITLES } from '#engine/failures/groups.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { App } from '#page/app/App.tsx';
+import { failurePages, failureRedirects } from '#page/app/failurePages.prepared.ts';
+import TroubleshootPage from '#page/app/pages/troubleshoot/TroubleshootPage.tsx';
+import { parseRoute } from '#page/state/route.ts';
+import { preloadModules } from '#page/ui/index.ts';
+import { failureNames } from '#worlds/registry/failureNames.prepared.ts';
+import { failureTextsByWorld } from '#worlds/registry/failureTexts.ts';
+import { getForWorld } from '#worlds/registry/ids.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { listDistinctCases } from '../../../scripts/pins/snapshots.ts';
+import { readPins } from '../../../scripts/pins/store.ts';
 
 /* Released addresses under `#/failures`. They may redirect, and a failure may get another name or page. */
 

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import { listDistinctCases } from '../../scripts/pins/snapshots.ts';
-import { readPins } from '../../scripts/pins/store.ts';
-import { resolveAlias } from '../../src/app/routeAliases.ts';
-import { type Plan, parsePlan } from '../../src/curriculum/plan.ts';
-import { concepts } from '../../src/curriculum/reference/concepts.ts';
-import { readLink } from '../../src/simulation/scenarios/link.ts';
-import { parseLessonQuery, validateLessonQuery } from '../../src/state/lessonQuery.ts';
-import { parseRoute } from '../../src/state/route.ts';
-import { findStandardLength, type PlannedLesson, parseWorkshopAddress } from '../../src/state/workshopAddress.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { SCENARIO_TOPICS } from '../../src/worlds/registry/scenarios/scenarioTopics.ts';
-import { findMissingNames, getCurrentNames, type PublicNames } from '../support/releasedNames.ts';
+import { type Plan, parsePlan } from '#engine/curriculum/plan.ts';
+import { concepts } from '#engine/curriculum/reference/concepts.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { resolveAlias } from '#page/app/routeAliases.ts';
+import { parseLessonQuery, validateLessonQuery } from '#page/state/lessonQuery.ts';
+import { parseRoute } from '#page/state/route.ts';
+import { findStandardLength, type PlannedLesson, parseWorkshopAddress } from '#page/state/workshopAddress.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { SCENARIO_TOPICS } from '#worlds/registry/scenarios/scenarioTopics.ts';
+import { listDistinctCases } from '../../../scripts/pins/snapshots.ts';
+import { readPins } from '../../../scripts/pins/store.ts';
+import { findMissingNames, getCurrentNames, type PublicNames } from '../../support/releasedNames.ts';
 
 /*
  * Names that users have in links, files and scripts. Each fixture lists those of one release and must never change: fix

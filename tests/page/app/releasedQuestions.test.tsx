@@ -1,22 +1,22 @@
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { readPins } from '../../scripts/pins/store.ts';
-import { getOptions } from '../../src/curriculum/choice.ts';
-import { isPlayed } from '../../src/curriculum/step.ts';
-import { getChoicePoll, getGoalPoll } from '../../src/features/lessons/polls.ts';
-import { getQuestionKey } from '../../src/features/room/questionKey.ts';
-import { getAnswerKey } from '../../src/state/answerKeys.ts';
-import { isUnanswered, readBet, saveBet } from '../../src/state/bets.ts';
-import { getLoadedPreset, loadCatalogue } from '../../src/state/catalogues.ts';
-import { readChoice } from '../../src/state/choices.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { workshops } from '../curriculum/support/workshops.ts';
-import { REWORDINGS } from '../released/rewordings.ts';
-import { findMissingNames } from '../support/releasedNames.ts';
+import { getOptions } from '#engine/curriculum/choice.ts';
+import { isPlayed } from '#engine/curriculum/step.ts';
+import { getChoicePoll, getGoalPoll } from '#page/features/lessons/polls.ts';
+import { getQuestionKey } from '#page/features/room/questionKey.ts';
+import { getAnswerKey } from '#page/state/answerKeys.ts';
+import { isUnanswered, readBet, saveBet } from '#page/state/bets.ts';
+import { getLoadedPreset, loadCatalogue } from '#page/state/catalogues.ts';
+import { readChoice } from '#page/state/choices.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { readPins } from '../../../scripts/pins/store.ts';
+import { workshops } from '../../engine/curriculum/support/workshops.ts';
+import { REWORDINGS } from '../../released/rewordings.ts';
+import { findMissingNames } from '../../support/releasedNames.ts';
 
 /*
  * Bets and choices are stored as indexes, so the question and the options behind a released storage key must keep their meaning. If a
  * test here fails, list the new words in `tests/released/rewordings.ts`, or give a new meaning a new revision in
- * `src/state/answerKeys.ts`.
+ * `src/page/state/answerKeys.ts`.
  */
 
 type Question = {

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { readPins } from '../../scripts/pins/store.ts';
-import { getLessonPath, type PlacedStep } from '../../src/curriculum/lessonPath.ts';
-import { getStepIds } from '../../src/curriculum/step.ts';
-import { findLinkedStep } from '../../src/features/player/lesson/findStep.ts';
-import { readLink } from '../../src/simulation/scenarios/link.ts';
-import { parseLessonQuery } from '../../src/state/lessonQuery.ts';
-import { queryToLink } from '../../src/state/queryLink.ts';
-import { parseRoute } from '../../src/state/route.ts';
-import { lessons } from '../../src/worlds/registry/lessons.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getLoaders } from '../../src/worlds/registry/loaders.ts';
-import { memoize } from '../support/memoize.ts';
+import { getLessonPath, type PlacedStep } from '#engine/curriculum/lessonPath.ts';
+import { getStepIds } from '#engine/curriculum/step.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { findLinkedStep } from '#page/features/player/lesson/findStep.ts';
+import { parseLessonQuery } from '#page/state/lessonQuery.ts';
+import { queryToLink } from '#page/state/queryLink.ts';
+import { parseRoute } from '#page/state/route.ts';
+import { lessons } from '#worlds/registry/lessons.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getLoaders } from '#worlds/registry/loaders.ts';
+import { readPins } from '../../../scripts/pins/store.ts';
+import { memoize } from '../../support/memoize.ts';
 
 /* Released links to a workshop's stages and steps. A step may get other text, another run or another place. */
 

@@ -2,62 +2,62 @@ import { File } from 'node:buffer';
 import { readdirSync, readFileSync } from 'node:fs';
 import { render, renderHook } from '@testing-library/react';
 import { afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
-import { listDistinctCases } from '../../scripts/pins/snapshots.ts';
-import { readPins } from '../../scripts/pins/store.ts';
-import type { Challenge } from '../../src/curriculum/challenge.ts';
-import { getAuthorName } from '../../src/features/authoring/authorName.ts';
-import { getRuleDraft, readSavedRule } from '../../src/features/exercises/savedRule.ts';
-import { useChallengeSettings } from '../../src/features/lessons/challengeSettings.ts';
-import { RecalledGuess } from '../../src/features/lessons/parts/Guess.tsx';
-import { joinLiveSession } from '../../src/features/live/join.tsx';
-import { createParticipantClient } from '../../src/features/live/participantClient.ts';
-import { ParticipantClientContext, WaitingScreen } from '../../src/features/live/participantComponents.tsx';
-import { restorePosition } from '../../src/features/live/presenterPosition.ts';
-import { isStandaloneTab } from '../../src/features/live/standaloneTab.ts';
-import { getRecordedPolls, getRecordedRuns, listRecords } from '../../src/features/live/workshopRecord.ts';
-import { getLessonClock } from '../../src/features/presenter/projectorStore.ts';
-import { useCodeWidth } from '../../src/features/programs/codeWidth.ts';
-import { openProgramDraft, openProjectorDraft } from '../../src/features/programs/draft.ts';
-import { readOwnFaults } from '../../src/features/programs/ownFaults.ts';
-import { readReloadedRun } from '../../src/features/programs/reloadedRun.ts';
-import { createServedStore } from '../../src/features/programs/servedStore.ts';
-import { useTechStack } from '../../src/features/recipes/techStackStore.ts';
-import { readHandRecord } from '../../src/features/room/handRecord.ts';
-import { getQuestionKey } from '../../src/features/room/questionKey.ts';
-import { areSingleKeysEnabled } from '../../src/features/session/singleKeys.ts';
-import { collectWork, importWork } from '../../src/features/work/storedWork.ts';
-import { extractWorkFile } from '../../src/features/work/workPage.ts';
-import { collectPrograms, countPassed, countSolvedDares } from '../../src/live-protocol/submissions.ts';
-import type { UndoHistory } from '../../src/playback/session.ts';
-import { readLink } from '../../src/simulation/scenarios/link.ts';
-import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
-import { getAnswerKey } from '../../src/state/answerKeys.ts';
-import { readBet } from '../../src/state/bets.ts';
-import { getLoadedPreset, loadCatalogue } from '../../src/state/catalogues.ts';
-import { readChoice } from '../../src/state/choices.ts';
-import { isDraft, readSavedRuns } from '../../src/state/drafts.ts';
-import { readFileReport } from '../../src/state/fileReports.ts';
-import { readFileTabOrigin } from '../../src/state/fileTabOrigin.ts';
-import { useFinishedTours } from '../../src/state/finishedTours.ts';
-import { readHeldCode } from '../../src/state/heldCode.ts';
-import { getSavedViewMs } from '../../src/state/historyEntries.ts';
-import { getLessonPosition, useIsParticipantRun, useStepState } from '../../src/state/lessonPosition.ts';
-import { hasWorkshopWork } from '../../src/state/migrations/outsideWork.ts';
-import { readReleasedSessionLog } from '../../src/state/migrations/room.ts';
-import { readOwnTests } from '../../src/state/ownTests.ts';
-import { readOpenLevel, readPassedLevels, readRevealedLevels } from '../../src/state/programProgress.ts';
-import { isFromLink, readLessons } from '../../src/state/savedLessons.ts';
-import { getSolvedDares } from '../../src/state/solvedDares.ts';
-import { claimTabId, getTabId } from '../../src/state/tabId.ts';
-import { readSavedText } from '../../src/state/texts/savedText.ts';
-import { getProgramTextKey, getRuleKey } from '../../src/state/texts/textKeys.ts';
-import { loadUndoHistory } from '../../src/state/undoStorage.ts';
-import { useWorkshopPlaces } from '../../src/state/workshopProgress.ts';
-import { readThemeChoice } from '../../src/ui/theme.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
-import { workshops } from '../../src/worlds/registry/workshops/workshops.prepared.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import type { Challenge } from '#engine/curriculum/challenge.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import { getAuthorName } from '#page/features/authoring/authorName.ts';
+import { getRuleDraft, readSavedRule } from '#page/features/exercises/savedRule.ts';
+import { useChallengeSettings } from '#page/features/lessons/challengeSettings.ts';
+import { RecalledGuess } from '#page/features/lessons/parts/Guess.tsx';
+import { joinLiveSession } from '#page/features/live/join.tsx';
+import { createParticipantClient } from '#page/features/live/participantClient.ts';
+import { ParticipantClientContext, WaitingScreen } from '#page/features/live/participantComponents.tsx';
+import { restorePosition } from '#page/features/live/presenterPosition.ts';
+import { isStandaloneTab } from '#page/features/live/standaloneTab.ts';
+import { getRecordedPolls, getRecordedRuns, listRecords } from '#page/features/live/workshopRecord.ts';
+import { getLessonClock } from '#page/features/presenter/projectorStore.ts';
+import { useCodeWidth } from '#page/features/programs/codeWidth.ts';
+import { openProgramDraft, openProjectorDraft } from '#page/features/programs/draft.ts';
+import { readOwnFaults } from '#page/features/programs/ownFaults.ts';
+import { readReloadedRun } from '#page/features/programs/reloadedRun.ts';
+import { createServedStore } from '#page/features/programs/servedStore.ts';
+import { useTechStack } from '#page/features/recipes/techStackStore.ts';
+import { readHandRecord } from '#page/features/room/handRecord.ts';
+import { getQuestionKey } from '#page/features/room/questionKey.ts';
+import { areSingleKeysEnabled } from '#page/features/session/singleKeys.ts';
+import { collectWork, importWork } from '#page/features/work/storedWork.ts';
+import { extractWorkFile } from '#page/features/work/workPage.ts';
+import { getAnswerKey } from '#page/state/answerKeys.ts';
+import { readBet } from '#page/state/bets.ts';
+import { getLoadedPreset, loadCatalogue } from '#page/state/catalogues.ts';
+import { readChoice } from '#page/state/choices.ts';
+import { isDraft, readSavedRuns } from '#page/state/drafts.ts';
+import { readFileReport } from '#page/state/fileReports.ts';
+import { readFileTabOrigin } from '#page/state/fileTabOrigin.ts';
+import { useFinishedTours } from '#page/state/finishedTours.ts';
+import { readHeldCode } from '#page/state/heldCode.ts';
+import { getSavedViewMs } from '#page/state/historyEntries.ts';
+import { getLessonPosition, useIsParticipantRun, useStepState } from '#page/state/lessonPosition.ts';
+import { hasWorkshopWork } from '#page/state/migrations/outsideWork.ts';
+import { readReleasedSessionLog } from '#page/state/migrations/room.ts';
+import { readOwnTests } from '#page/state/ownTests.ts';
+import { readOpenLevel, readPassedLevels, readRevealedLevels } from '#page/state/programProgress.ts';
+import { isFromLink, readLessons } from '#page/state/savedLessons.ts';
+import { getSolvedDares } from '#page/state/solvedDares.ts';
+import { claimTabId, getTabId } from '#page/state/tabId.ts';
+import { readSavedText } from '#page/state/texts/savedText.ts';
+import { getProgramTextKey, getRuleKey } from '#page/state/texts/textKeys.ts';
+import { loadUndoHistory } from '#page/state/undoStorage.ts';
+import { useWorkshopPlaces } from '#page/state/workshopProgress.ts';
+import { readThemeChoice } from '#page/ui/theme.ts';
+import { collectPrograms, countPassed, countSolvedDares } from '#runs/live-protocol/submissions.ts';
+import type { UndoHistory } from '#runs/playback/session.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
+import { workshops } from '#worlds/registry/workshops/workshops.prepared.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { listDistinctCases } from '../../../scripts/pins/snapshots.ts';
+import { readPins } from '../../../scripts/pins/store.ts';
 
 /* What each release wrote to localStorage, sessionStorage and a work file must still load, with nothing lost. */
 
@@ -72,7 +72,7 @@ type Released = {
 };
 
 const challenges = Object.values(
-  import.meta.glob<Challenge>('../../src/worlds/*/teaching/challenge.ts', { eager: true, import: 'challenge' }),
+  import.meta.glob<Challenge>('../../../src/worlds/*/teaching/challenge.ts', { eager: true, import: 'challenge' }),
 );
 
 const worker = findProgram('worker')!;
@@ -243,7 +243,7 @@ const SESSION_CHECKS: { readonly [key: string]: (text: string, undoHistory?: Und
     vi.resetModules();
     const { tab, clock = CARD_CLOCK } = JSON.parse(text);
     history.replaceState(null, '', '#/learn/01-work-queues?stage=observe&s=exponential');
-    const reloaded = await import('../../src/features/presenter/projectorStore.ts');
+    const reloaded = await import('#page/features/presenter/projectorStore.ts');
     expect(reloaded.getTabId()).toBe(tab);
     expect(reloaded.getLessonClock()).toEqual(clock);
     // Later releases keep the step in the history entry themselves.
@@ -293,7 +293,7 @@ const SESSION_CHECKS: { readonly [key: string]: (text: string, undoHistory?: Und
   'lockstep.fileTab.program': async (text) => {
     restoreLocalStorage('1.9.0');
     vi.resetModules();
-    const { fileTabStore } = await import('../../src/state/fileTab.ts');
+    const { fileTabStore } = await import('#page/state/fileTab.ts');
     expect(fileTabStore.getState().file).toMatchObject({ program: JSON.parse(text), name: 'mine.ts' });
   },
   'lockstep.build.wall': () => {

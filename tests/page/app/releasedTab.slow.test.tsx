@@ -1,15 +1,15 @@
 import { act, cleanup, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { readPins } from '../../scripts/pins/store.ts';
-import { loadCatalogue } from '../../src/state/catalogues.ts';
-import { restoreHistoryEntry } from '../../src/state/historyEntries.ts';
-import { navigate } from '../../src/state/navigation.ts';
-import { to } from '../../src/state/route.ts';
-import { getSolvedDares } from '../../src/state/solvedDares.ts';
-import { counter } from '../../src/worlds/shared-state/picture/setups/counter.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { restoreHistoryEntry } from '#page/state/historyEntries.ts';
+import { navigate } from '#page/state/navigation.ts';
+import { to } from '#page/state/route.ts';
+import { getSolvedDares } from '#page/state/solvedDares.ts';
+import { counter } from '#worlds/shared-state/picture/setups/counter.ts';
+import { readPins } from '../../../scripts/pins/store.ts';
+import { listFields } from '../../support/jsonFields.ts';
 import { finishSeek, getRun, open, reload, setUpPlayer } from '../features/player/player.tsx';
-import { listFields } from '../support/jsonFields.ts';
 
 /*
  * The sessionStorage of one browser tab of 1.6.0, opened in the player. Its user missed a goal with a timeout of 2 s. In Counter, they

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { getPageTitle } from '../../src/app/pageTitle.ts';
-import { findRedirect, parseRoute, to } from '../../src/state/route.ts';
+import { getPageTitle } from '#page/app/pageTitle.ts';
+import { findRedirect, parseRoute, to } from '#page/state/route.ts';
 
 describe('routes', () => {
   it.each(['', '#', '#/', '#/?theme=projector', '#?theme=projector'])('%j is the front page', (fragment) => {

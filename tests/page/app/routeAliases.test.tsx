@@ -1,6 +1,6 @@
 import { renderHook } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { useRoute } from '../../src/app/useRoute.ts';
+import { useRoute } from '#page/app/useRoute.ts';
 
 it.each([
   ['#/troubleshoot', '#/failures'],

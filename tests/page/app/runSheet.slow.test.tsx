@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { render, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import RunSheetPage from '../../src/app/pages/run-sheet/RunSheetPage.tsx';
-import { getLessonPath } from '../../src/curriculum/lessonPath.ts';
-import { getLessonSteps } from '../../src/features/lessons/lessonSteps.ts';
-import { lessons } from '../../src/worlds/registry/lessons.ts';
+import { getLessonPath } from '#engine/curriculum/lessonPath.ts';
+import RunSheetPage from '#page/app/pages/run-sheet/RunSheetPage.tsx';
+import { getLessonSteps } from '#page/features/lessons/lessonSteps.ts';
+import { lessons } from '#worlds/registry/lessons.ts';
 import { preset } from '../features/session/testSession.tsx';
 
 async function openSheet(id: string) {

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { searchFailures } from '../../src/app/search/failures.ts';
-import { replaceFormerTerms } from '../../src/app/search/formerTerms.ts';
-import { MISSING_TOPICS } from '../../src/app/search/notModelled.ts';
-import { Phrases } from '../../src/app/search/phrases.ts';
-import { PRODUCTS } from '../../src/app/search/products.ts';
-import { findResults } from '../../src/app/search/results.ts';
-import { searchScenarios } from '../../src/app/search/scenarios.ts';
-import { TOPICS } from '../../src/app/search/topics.ts';
-import { allScenarios } from '../../src/worlds/registry/scenarios/allScenarios.prepared.ts';
+import { searchFailures } from '#page/app/search/failures.ts';
+import { replaceFormerTerms } from '#page/app/search/formerTerms.ts';
+import { MISSING_TOPICS } from '#page/app/search/notModelled.ts';
+import { Phrases } from '#page/app/search/phrases.ts';
+import { PRODUCTS } from '#page/app/search/products.ts';
+import { findResults } from '#page/app/search/results.ts';
+import { searchScenarios } from '#page/app/search/scenarios.ts';
+import { TOPICS } from '#page/app/search/topics.ts';
+import { allScenarios } from '#worlds/registry/scenarios/allScenarios.prepared.ts';
 
 const toQuery = (text: string) => new Phrases(replaceFormerTerms(text));
 const search = (text: string) => searchScenarios(toQuery(text));

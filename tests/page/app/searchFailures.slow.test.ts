@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { failurePages } from '../../src/app/failurePages.prepared.ts';
-import { findResults } from '../../src/app/search/results.ts';
-import { readLink } from '../../src/simulation/scenarios/link.ts';
-import { VENDOR_ROWS } from '../../src/vendors/table.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import cures from '../cases/searches/cures.json' with { type: 'json' };
-import reportedSearches from '../cases/searches/reported-searches.json' with { type: 'json' };
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { VENDOR_ROWS } from '#engine/vendors/table.ts';
+import { failurePages } from '#page/app/failurePages.prepared.ts';
+import { findResults } from '#page/app/search/results.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import cures from '../../cases/searches/cures.json' with { type: 'json' };
+import reportedSearches from '../../cases/searches/reported-searches.json' with { type: 'json' };
 
 /* The expected failures are model-labelled. */
 
@@ -100,7 +100,7 @@ describe('the search by symptom', () => {
 
 describe('the recorded searches', () => {
   const cases: readonly { readonly text: string; readonly finds: readonly string[] }[] = JSON.parse(
-    readFileSync(`${import.meta.dirname}/../cases/searches/failure-searches.json`, 'utf8'),
+    readFileSync(`${import.meta.dirname}/../../cases/searches/failure-searches.json`, 'utf8'),
   );
   const answers = cases.map((search) => ({ ...search, pages: searchPages(search.text) }));
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findResults } from '../../src/app/search/results.ts';
+import { findResults } from '#page/app/search/results.ts';
 
 const findFirst = (query: string) => findResults(query).lists[0]?.results[0]?.href;
 

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { failurePages } from '../../src/app/failurePages.prepared.ts';
-import { findResults } from '../../src/app/search/results.ts';
-import { searchSubjects } from '../../src/app/search/subjects.ts';
-import { cloudTable } from '../../src/curriculum/reference/cloud.ts';
-import { concepts } from '../../src/curriculum/reference/concepts.ts';
-import { getCloudHref } from '../../src/state/serviceLinks.ts';
-import { PLAYGROUNDS } from '../../src/worlds/registry/playgrounds.ts';
-import { workshops } from '../../src/worlds/registry/workshops/workshops.prepared.ts';
+import { cloudTable } from '#engine/curriculum/reference/cloud.ts';
+import { concepts } from '#engine/curriculum/reference/concepts.ts';
+import { failurePages } from '#page/app/failurePages.prepared.ts';
+import { findResults } from '#page/app/search/results.ts';
+import { searchSubjects } from '#page/app/search/subjects.ts';
+import { getCloudHref } from '#page/state/serviceLinks.ts';
+import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
+import { workshops } from '#worlds/registry/workshops/workshops.prepared.ts';
 
 const findFirstList = (query: string) => findResults(query).lists[0]?.results.map(({ href }) => href) ?? [];
 const findFirst = (query: string) => findFirstList(query)[0];

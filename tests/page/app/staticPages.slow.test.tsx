@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { readPins } from '../../scripts/pins/store.ts';
-import { failurePages } from '../../src/app/failurePages.prepared.ts';
-import { renderStaticFiles } from '../../src/app/static/renderStaticFiles.tsx';
-import { getFixRecipe } from '../../src/recipes/fixCode.ts';
-import { TECH_STACKS } from '../../src/recipes/techStack.ts';
+import { getFixRecipe } from '#engine/recipes/fixCode.ts';
+import { TECH_STACKS } from '#engine/recipes/techStack.ts';
+import { failurePages } from '#page/app/failurePages.prepared.ts';
+import { renderStaticFiles } from '#page/app/static/renderStaticFiles.tsx';
+import { readPins } from '../../../scripts/pins/store.ts';
 
 const SITE = 'https://example.org/lockstep/';
 const INDEX_URL = `${SITE}failures/`;

@@ -1,7 +1,7 @@
 import { render } from '@testing-library/react';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { App } from '../../src/app/App.tsx';
-import { preloadPage } from '../../src/app/preload.ts';
+import { App } from '#page/app/App.tsx';
+import { preloadPage } from '#page/app/preload.ts';
 
 test.each([
   { keys: '', isCached: true },

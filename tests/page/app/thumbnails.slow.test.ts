@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { thumbnails as ofFailures } from '../../src/app/thumbnails/failures.prepared.ts';
-import { findRun, playToTellingMoment } from '../../src/app/thumbnails/renderThumbnails.ts';
-import { thumbnails as ofWorlds } from '../../src/app/thumbnails/worlds.prepared.ts';
-import { isAnswerRevealed } from '../../src/state/runProgress.ts';
+import { thumbnails as ofFailures } from '#page/app/thumbnails/failures.prepared.ts';
+import { findRun, playToTellingMoment } from '#page/app/thumbnails/renderThumbnails.ts';
+import { thumbnails as ofWorlds } from '#page/app/thumbnails/worlds.prepared.ts';
+import { isAnswerRevealed } from '#page/state/runProgress.ts';
 
 const pictures = { ...ofWorlds.byPreset, ...ofFailures.byPreset };
 

@@ -1,8 +1,8 @@
 import { render, screen } from '@testing-library/react';
 import { afterEach, expect, test, vi } from 'vitest';
-import { version } from '../../package.json';
-import { TrainersPage } from '../../src/app/pages/TrainersPage.tsx';
-import { useNewVersion } from '../../src/ui/index.ts';
+import { TrainersPage } from '#page/app/pages/TrainersPage.tsx';
+import { useNewVersion } from '#page/ui/index.ts';
+import { version } from '../../../package.json';
 
 const FILE = `lockstep-${version}.tgz`;
 

@@ -1,11 +1,11 @@
 import { render, screen } from '@testing-library/react';
 import { afterEach, expect, test, vi } from 'vitest';
-import ContinueLink from '../../src/app/front/ContinueLink.tsx';
-import { dareList } from '../../src/app/front/dareList.prepared.ts';
-import { findLatestWork } from '../../src/app/front/unfinishedWork.ts';
-import { saveBookmark } from '../../src/state/bookmarks.ts';
-import { hasUnsavedValues } from '../../src/state/storage.ts';
-import { programList } from '../../src/worlds/registry/workshops/programList.prepared.ts';
+import ContinueLink from '#page/app/front/ContinueLink.tsx';
+import { dareList } from '#page/app/front/dareList.prepared.ts';
+import { findLatestWork } from '#page/app/front/unfinishedWork.ts';
+import { saveBookmark } from '#page/state/bookmarks.ts';
+import { hasUnsavedValues } from '#page/state/storage.ts';
+import { programList } from '#worlds/registry/workshops/programList.prepared.ts';
 
 function store(entries: object): void {
   for (const [key, value] of Object.entries(entries)) localStorage.setItem(`lockstep.${key}`, JSON.stringify(value));

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { getWorldPanels, panels } from '../../src/features/details/registry.tsx';
-import { readLink } from '../../src/simulation/scenarios/link.ts';
-import { getWorldModule } from '../../src/state/worldModules.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { allScenarios } from '../../src/worlds/registry/scenarios/allScenarios.prepared.ts';
-import { isListed } from '../../src/worlds/registry/worldIndex.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { getWorldPanels, panels } from '#page/features/details/registry.tsx';
+import { getWorldModule } from '#page/state/worldModules.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { allScenarios } from '#worlds/registry/scenarios/allScenarios.prepared.ts';
+import { isListed } from '#worlds/registry/worldIndex.ts';
 
 const ids = catalogue.worlds.map(({ id }) => id);
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { getCloudLinks } from '../../src/features/lessons/takeaways/cloudLinks.ts';
+import { getCloudLinks } from '#page/features/lessons/takeaways/cloudLinks.ts';
 
 it('a plan links only the services that behave like a run that it plays', () => {
   const links = getCloudLinks(2, ['one-slow-worker', 'more-than-they-can-do']).flatMap((provider) => provider.links);

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { getAvailableActions } from '../../src/features/details/Actions/availableActions.ts';
-import { getNodeActions } from '../../src/features/stage/menu/nodeActions.ts';
-import { formatTime } from '../../src/format/clock.ts';
-import { describePlannedStop, describeStatus } from '../../src/narration/processConditions.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { runTo } from '../scene/support.ts';
-import { createStopScenario } from '../support/plannedStops.ts';
+import { formatTime } from '#common/format/clock.ts';
+import { describePlannedStop, describeStatus } from '#engine/narration/processConditions.ts';
+import { getAvailableActions } from '#page/features/details/Actions/availableActions.ts';
+import { getNodeActions } from '#page/features/stage/menu/nodeActions.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { runTo } from '../../engine/scene/support.ts';
+import { createStopScenario } from '../../support/plannedStops.ts';
 
 const world = getWorld('work-queue')!;
 const getViewAt = (atMs: number) => runTo(createStopScenario([{ atMs: 4_000, do: 'deploy' }]), atMs).run.view;

@@ -1,14 +1,14 @@
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { getLessonPath } from '../../src/curriculum/lessonPath.ts';
-import type { ReadStep } from '../../src/curriculum/step.ts';
-import { collectTakeaways } from '../../src/features/lessons/takeaways/collect.ts';
-import { toMarkdown } from '../../src/features/lessons/takeaways/markdown.ts';
-import { createTakeHome } from '../../src/features/lessons/takeaways/takeHome.ts';
-import { TECH_STACKS, type TechStack } from '../../src/recipes/techStack.ts';
-import { loadCatalogue } from '../../src/state/catalogues.ts';
-import { failureNames } from '../../src/worlds/registry/failureNames.prepared.ts';
-import { WORLD_IDS } from '../../src/worlds/registry/ids.ts';
-import { getLoaders } from '../../src/worlds/registry/loaders.ts';
+import { getLessonPath } from '#engine/curriculum/lessonPath.ts';
+import type { ReadStep } from '#engine/curriculum/step.ts';
+import { TECH_STACKS, type TechStack } from '#engine/recipes/techStack.ts';
+import { collectTakeaways } from '#page/features/lessons/takeaways/collect.ts';
+import { toMarkdown } from '#page/features/lessons/takeaways/markdown.ts';
+import { createTakeHome } from '#page/features/lessons/takeaways/takeHome.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { failureNames } from '#worlds/registry/failureNames.prepared.ts';
+import { WORLD_IDS } from '#worlds/registry/ids.ts';
+import { getLoaders } from '#worlds/registry/loaders.ts';
 
 beforeAll(() => Promise.all(WORLD_IDS.map(loadCatalogue)));
 afterEach(() => localStorage.clear());

@@ -1,11 +1,11 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { getGoalTestScenario } from '../../src/features/lessons/challengeSettings.ts';
-import type { Scenario, ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
-import { hasBet, readBet, saveBet } from '../../src/state/bets.ts';
-import { loadCatalogue } from '../../src/state/catalogues.ts';
-import { isChangedRun } from '../../src/state/scenarioChanges.ts';
-import { challenge } from '../../src/worlds/leader-election/teaching/challenge.ts';
-import { createRungScenario, ladder } from '../../src/worlds/work-queue/teaching/ladder.ts';
+import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { getGoalTestScenario } from '#page/features/lessons/challengeSettings.ts';
+import { hasBet, readBet, saveBet } from '#page/state/bets.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { isChangedRun } from '#page/state/scenarioChanges.ts';
+import { challenge } from '#worlds/leader-election/teaching/challenge.ts';
+import { createRungScenario, ladder } from '#worlds/work-queue/teaching/ladder.ts';
 import { preset } from '../features/session/testSession.tsx';
 
 beforeAll(() => Promise.all(['work-queue', 'leader-election', 'replicated-queue'].map((id) => loadCatalogue(id))));

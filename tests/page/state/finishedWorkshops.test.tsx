@@ -1,7 +1,7 @@
 import { renderHook } from '@testing-library/react';
 import { beforeEach, expect, it } from 'vitest';
-import { saveWorkshopPlace, useWorkshopPlaces } from '../../src/state/workshopProgress.ts';
-import { workshops } from '../../src/worlds/registry/workshops/workshops.prepared.ts';
+import { saveWorkshopPlace, useWorkshopPlaces } from '#page/state/workshopProgress.ts';
+import { workshops } from '#worlds/registry/workshops/workshops.prepared.ts';
 
 beforeEach(() => localStorage.clear());
 

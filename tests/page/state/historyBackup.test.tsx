@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { backUpHistoryEntry, getHistoryEntryId, restoreHistoryEntry } from '../../src/state/historyEntries.ts';
+import { backUpHistoryEntry, getHistoryEntryId, restoreHistoryEntry } from '#page/state/historyEntries.ts';
 
 it.each([
   ['reload', '#/play?s=naive&r=2'],

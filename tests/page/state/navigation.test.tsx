@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { navigate, type ResumeScope, resumeFromStaticPage, saveLastSetup } from '../../src/state/navigation.ts';
+import { navigate, type ResumeScope, resumeFromStaticPage, saveLastSetup } from '#page/state/navigation.ts';
 
 const RAFT = '#/play?s=sandbox-raft';
 

@@ -1,13 +1,13 @@
 import { act, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import { SessionContext, useIsPlaying, useSession } from '../../src/features/session/useSession.ts';
-import type { Session } from '../../src/playback/session.ts';
-import { loadCatalogue } from '../../src/state/catalogues.ts';
-import { getHistoryEntryId } from '../../src/state/historyEntries.ts';
-import { subscribeDeferred } from '../../src/state/paintFirst.ts';
-import { startUrlSync } from '../../src/state/urlSync.ts';
-import { flushDeferredUpdates } from '../../src/ui/deferredUpdates.ts';
-import { Slider, Switch } from '../../src/ui/index.ts';
+import { SessionContext, useIsPlaying, useSession } from '#page/features/session/useSession.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { getHistoryEntryId } from '#page/state/historyEntries.ts';
+import { subscribeDeferred } from '#page/state/paintFirst.ts';
+import { startUrlSync } from '#page/state/urlSync.ts';
+import { flushDeferredUpdates } from '#page/ui/deferredUpdates.ts';
+import { Slider, Switch } from '#page/ui/index.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { createTestSession } from '../features/session/testSession.tsx';
 
 const KILL = { do: 'crash', target: 'worker-1' } as const;

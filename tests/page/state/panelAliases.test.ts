@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest';
-import { loadCatalogue } from '../../src/state/catalogues.ts';
-import { openLink } from '../../src/state/openLink.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { openLink } from '#page/state/openLink.ts';
 
 beforeAll(() => Promise.all(['leader-election', 'replicated-queue'].map(loadCatalogue)));
 

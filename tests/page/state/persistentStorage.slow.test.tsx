@@ -1,6 +1,6 @@
 import { File } from 'node:buffer';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { programLoaders } from '../../src/worlds/registry/programLoaders.ts';
+import { programLoaders } from '#worlds/registry/programLoaders.ts';
 
 const CHROME = 'Mozilla/5.0 (Windows NT 10.0) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/130.0.0.0 Safari/537.36';
 const SAFARI = 'Mozilla/5.0 (Macintosh) AppleWebKit/605.1.15 (KHTML, like Gecko) Version/17.0 Safari/605.1.15';
@@ -22,7 +22,7 @@ beforeEach(() => {
   localStorage.clear();
 });
 
-const request = async () => (await import('../../src/state/persistentStorage.ts')).requestPersistentStorage();
+const request = async () => (await import('#page/state/persistentStorage.ts')).requestPersistentStorage();
 const settle = () => new Promise((resolve) => setTimeout(resolve));
 
 test.each([
@@ -50,7 +50,7 @@ test.each([undefined, { persist: () => Promise.reject(new TypeError('blocked')) 
 test('asks only once the user has saved code of their own', async () => {
   const persist = stubBrowser(CHROME, 'prompt');
   const program = await programLoaders.worker();
-  const { openProgramDraft } = await import('../../src/features/programs/draft.ts');
+  const { openProgramDraft } = await import('#page/features/programs/draft.ts');
   const draft = openProgramDraft(program);
   for (const code of [draft.read(), program.levels[0]!.solution, '']) draft.edit(code);
   openProgramDraft(program, '// from a link', 'entry').edit('// from a link');
@@ -62,7 +62,7 @@ test('asks only once the user has saved code of their own', async () => {
 
 test('asks for the user’s own lesson, but not for one that a link opened', async () => {
   const persist = stubBrowser(CHROME, 'prompt');
-  const { createLessonKey, getSiteLessonKey, saveLesson } = await import('../../src/state/savedLessons.ts');
+  const { createLessonKey, getSiteLessonKey, saveLesson } = await import('#page/state/savedLessons.ts');
   saveLesson({ key: getSiteLessonKey('retries'), lesson: LESSON });
   await settle();
   expect(persist).not.toHaveBeenCalled();
@@ -75,7 +75,7 @@ test.each([
   { work: { 'lockstep.build.worker.code': '// mine' }, calls: 1 },
 ])('a work file with $work asks $calls times', async ({ work, calls }) => {
   const persist = stubBrowser(CHROME, 'prompt');
-  const { importWork } = await import('../../src/features/work/storedWork.ts');
+  const { importWork } = await import('#page/features/work/storedWork.ts');
   const text = JSON.stringify({ format: 'lockstep-work', version: 1, work });
   expect((await importWork(new File([text], 'work.json'))).ok).toBe(true);
   await settle();

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { getLevelScenario } from '../../src/grader/programs/levels.ts';
-import { encodeBlob, MAX_BLOB_BYTES } from '../../src/simulation/scenarios/blob.ts';
-import type { Json } from '../../src/simulation/scenarios/types.ts';
-import { createProgramLinks, readProgramLink } from '../../src/state/programLink.ts';
-import { splitFragment } from '../../src/state/route.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { createPlan } from '../support/faultPlans.ts';
+import { encodeBlob, MAX_BLOB_BYTES } from '#engine/simulation/scenarios/blob.ts';
+import type { Json } from '#engine/simulation/scenarios/types.ts';
+import { createProgramLinks, readProgramLink } from '#page/state/programLink.ts';
+import { splitFragment } from '#page/state/route.ts';
+import { getLevelScenario } from '#runs/grader/programs/levels.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { createPlan } from '../../support/faultPlans.ts';
 
 const raft = findProgram('raft')!;
 const world = getWorld(raft.world)!;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { RunCondition, Scenario } from '../../src/simulation/scenarios/types.ts';
-import { hasBegun, isAnswerRevealed } from '../../src/state/runProgress.ts';
+import type { RunCondition, Scenario } from '#engine/simulation/scenarios/types.ts';
+import { hasBegun, isAnswerRevealed } from '#page/state/runProgress.ts';
 import { createTestSession, preset } from '../features/session/testSession.tsx';
 
 const SECOND = 1_000_000;

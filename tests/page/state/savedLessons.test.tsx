@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
-import { getLessonDraft, readLessons, saveLesson } from '../../src/state/savedLessons.ts';
+import { getLessonDraft, readLessons, saveLesson } from '#page/state/savedLessons.ts';
 
 beforeEach(() => localStorage.clear());
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { Scenario, ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
-import { differsFromBaseline } from '../../src/state/scenarioChanges.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { differsFromBaseline } from '#page/state/scenarioChanges.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
 const known = catalogue.presets.find(({ preset }) => preset === 'naive')!;
 const crash = { do: 'crash', target: 'worker-1' };

@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest';
 import { createActor } from 'xstate';
-import { type SidePanelEvent, sidePanelMachine } from '../../src/state/sidePanel/sidePanel.machine.ts';
+import { type SidePanelEvent, sidePanelMachine } from '#page/state/sidePanel/sidePanel.machine.ts';
 
 const COVERS = ['why', 'card', 'details', 'analysis'] as const;
 const RUN = { title: 'the open run' };

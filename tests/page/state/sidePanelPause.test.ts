@@ -1,8 +1,8 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import { createSession, type Session } from '../../src/playback/session.ts';
-import type { SidePanelEvent } from '../../src/state/sidePanel/sidePanel.machine.ts';
-import { discardCard, sendToPanel } from '../../src/state/sidePanel/sidePanel.ts';
-import { tokenScenario, tokenWorld } from '../support/tokenWorld.ts';
+import type { SidePanelEvent } from '#page/state/sidePanel/sidePanel.machine.ts';
+import { discardCard, sendToPanel } from '#page/state/sidePanel/sidePanel.ts';
+import { createSession, type Session } from '#runs/playback/session.ts';
+import { tokenScenario, tokenWorld } from '../../support/tokenWorld.ts';
 
 /** A playing run, which a message's card then pauses. */
 function openPausingCard(): Session {

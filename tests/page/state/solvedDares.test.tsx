@@ -1,5 +1,5 @@
 import { beforeEach, expect, it, vi } from 'vitest';
-import { getSolvedDares, saveSolvedDare, subscribeToSolvedDares } from '../../src/state/solvedDares.ts';
+import { getSolvedDares, saveSolvedDare, subscribeToSolvedDares } from '#page/state/solvedDares.ts';
 
 const KEY = 'lockstep.dares';
 

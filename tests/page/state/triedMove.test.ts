@@ -1,13 +1,13 @@
 import { beforeAll, expect, it } from 'vitest';
-import { findFixChange, listEntries } from '../../src/forks/counterfactual/fixChange.ts';
-import type { Command } from '../../src/simulation/kernel/types.ts';
-import { readLink, writeLink } from '../../src/simulation/scenarios/link.ts';
-import { loadCatalogue } from '../../src/state/catalogues.ts';
-import { decodeUndoHistory, encodeUndoHistory } from '../../src/state/undoStorage.ts';
-import { getViewKeys } from '../../src/state/viewLink.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getRun, openLink } from '../forks/support.ts';
-import type { PlaygroundDriver } from '../support/playground/driver.ts';
+import type { Command } from '#engine/simulation/kernel/types.ts';
+import { readLink, writeLink } from '#engine/simulation/scenarios/link.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { decodeUndoHistory, encodeUndoHistory } from '#page/state/undoStorage.ts';
+import { getViewKeys } from '#page/state/viewLink.ts';
+import { findFixChange, listEntries } from '#runs/forks/counterfactual/fixChange.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getRun, openLink } from '../../runs/forks/support.ts';
+import type { PlaygroundDriver } from '../../support/playground/driver.ts';
 
 beforeAll(() => loadCatalogue('work-queue'));
 

@@ -14,11 +14,11 @@ const toLesson = (say: string) => ({ format: 1 as const, title: 'Mine', cards: [
 
 async function loadPage() {
   vi.resetModules();
-  const { openDraft } = await import('../../src/state/texts/draft.ts');
-  const texts = await import('../../src/state/texts/savedText.ts');
-  const rules = await import('../../src/features/exercises/savedRule.ts');
-  const lessons = await import('../../src/state/savedLessons.ts');
-  const work = await import('../../src/features/work/storedWork.ts');
+  const { openDraft } = await import('#page/state/texts/draft.ts');
+  const texts = await import('#page/state/texts/savedText.ts');
+  const rules = await import('#page/features/exercises/savedRule.ts');
+  const lessons = await import('#page/state/savedLessons.ts');
+  const work = await import('#page/features/work/storedWork.ts');
   const program = openDraft({ key: 'lockstep.build.worker' });
   const rule = rules.getRuleDraft({ id: 'admit' });
   const lesson = lessons.getLessonDraft('mine');

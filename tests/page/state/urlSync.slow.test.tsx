@@ -1,10 +1,10 @@
 import { fireEvent } from '@testing-library/react';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { loadCatalogue } from '../../src/state/catalogues.ts';
-import { readDrafts } from '../../src/state/drafts.ts';
-import { getHistoryEntryId, getSavedViewMs, restoreHistoryEntry } from '../../src/state/historyEntries.ts';
-import { loadUndoHistory } from '../../src/state/undoStorage.ts';
-import { SAVE_FAILED_NOTICE, startUrlSync } from '../../src/state/urlSync.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { readDrafts } from '#page/state/drafts.ts';
+import { getHistoryEntryId, getSavedViewMs, restoreHistoryEntry } from '#page/state/historyEntries.ts';
+import { loadUndoHistory } from '#page/state/undoStorage.ts';
+import { SAVE_FAILED_NOTICE, startUrlSync } from '#page/state/urlSync.ts';
 import { createTestSession, preset } from '../features/session/testSession.tsx';
 
 const CRASH = { do: 'crash', target: 'worker-2' };

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { PLAN_LENGTHS } from '../../src/curriculum/plan.ts';
-import { getPlanSteps, resolvePlan } from '../../src/curriculum/resolvePlan.ts';
-import { getPlanLink, parseWorkshopAddress } from '../../src/state/workshopAddress.ts';
-import { getForWorld } from '../../src/worlds/registry/ids.ts';
-import { lessons } from '../../src/worlds/registry/lessons.ts';
-import { workshopContents } from '../../src/worlds/registry/workshops/contents.ts';
+import { PLAN_LENGTHS } from '#engine/curriculum/plan.ts';
+import { getPlanSteps, resolvePlan } from '#engine/curriculum/resolvePlan.ts';
+import { getPlanLink, parseWorkshopAddress } from '#page/state/workshopAddress.ts';
+import { getForWorld } from '#worlds/registry/ids.ts';
+import { lessons } from '#worlds/registry/lessons.ts';
+import { workshopContents } from '#worlds/registry/workshops/contents.ts';
 
 test.each(lessons)('each standard plan of $id has an address that opens it', ({ id, number, world }) => {
   const content = getForWorld(workshopContents, world);

@@ -2,18 +2,9 @@ import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { useState } from 'react';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import {
-  Button,
-  Dialog,
-  lazyComponent,
-  Panel,
-  Segmented,
-  Select,
-  StatusIndicator,
-  Switch,
-} from '../../src/ui/index.ts';
-import { lazyModule, preloadModules } from '../../src/ui/lazyModule.ts';
-import { useNewVersion } from '../../src/ui/newVersion.ts';
+import { Button, Dialog, lazyComponent, Panel, Segmented, Select, StatusIndicator, Switch } from '#page/ui/index.ts';
+import { lazyModule, preloadModules } from '#page/ui/lazyModule.ts';
+import { useNewVersion } from '#page/ui/newVersion.ts';
 
 afterEach(() => {
   vi.useRealTimers();

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { type Block, generate, parse, type Selector, type SelectorList, type StyleSheet } from 'css-tree';
 import { expect, test } from 'vitest';
 
-const SRC = join(import.meta.dirname, '../../src');
+const SRC = join(import.meta.dirname, '../../../src');
 
 /** The selectors that apply on a screen, with nesting resolved. */
 function listSelectors(block: Block | StyleSheet, parents = ['']): string[] {

@@ -1,6 +1,6 @@
 import { render } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { renderInlineCode } from '../../src/ui/inlineCode.tsx';
+import { renderInlineCode } from '#page/ui/inlineCode.tsx';
 
 test.for([
   { text: 'Lower max.poll.records. Then run `npm test`.', kept: ['max.poll.records', 'npm test'] },

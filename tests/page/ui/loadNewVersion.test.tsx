@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { loadNewVersion } from '../../src/ui/loadNewVersion.ts';
-import { useNewVersion } from '../../src/ui/newVersion.ts';
+import { loadNewVersion } from '#page/ui/loadNewVersion.ts';
+import { useNewVersion } from '#page/ui/newVersion.ts';
 
 it('doesn’t reload a page that the user has begun to use during the switch', async () => {
   onTestFinished(() => {

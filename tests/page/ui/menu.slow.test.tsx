@@ -1,7 +1,7 @@
 import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { describe, expect, it, vi } from 'vitest';
-import { MenuButton } from '../../src/ui/index.ts';
+import { MenuButton } from '#page/ui/index.ts';
 
 function items(onSelect = vi.fn()) {
   return [

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { NewVersionError } from '../../src/ui/newVersion.ts';
-import { retryWithBackoff } from '../../src/ui/retryWithBackoff.ts';
+import { NewVersionError } from '#page/ui/newVersion.ts';
+import { retryWithBackoff } from '#page/ui/retryWithBackoff.ts';
 
 beforeEach(() => void vi.useFakeTimers({ now: 0 }));
 afterEach(() => void vi.useRealTimers());

@@ -2,8 +2,8 @@ import { act, fireEvent, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { useState } from 'react';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { NumberField, Slider, type SliderProps } from '../../src/ui/index.ts';
-import { positionToValue, type Range, SLIDER_POSITIONS, stepFrom, valueToPosition } from '../../src/ui/sliderScale.ts';
+import { NumberField, Slider, type SliderProps } from '#page/ui/index.ts';
+import { positionToValue, type Range, SLIDER_POSITIONS, stepFrom, valueToPosition } from '#page/ui/sliderScale.ts';
 
 /** A parent that updates only on commit, as the panels do. */
 function ControlledSlider(props: Partial<SliderProps> & { readonly onCommit?: (value: number) => void }) {

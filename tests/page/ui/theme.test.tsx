@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { applyTheme, readThemeChoice, resolveTheme, storeThemeChoice } from '../../src/ui/theme.ts';
+import { applyTheme, readThemeChoice, resolveTheme, storeThemeChoice } from '#page/ui/theme.ts';
 
 beforeEach(() => localStorage.clear());
 

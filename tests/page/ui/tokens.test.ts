@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { THEMES } from '../../src/ui/theme.ts';
+import { THEMES } from '#page/ui/theme.ts';
 
 // WCAG 2.2 contrast ratios: 4.5:1 for text, 3:1 for shapes and outlines.
-const css = readFileSync(resolve('src/ui/tokens.css'), 'utf8');
+const css = readFileSync(resolve('src/page/ui/tokens.css'), 'utf8');
 const STATES = ['active', 'working', 'suspect', 'failed', 'delayed', 'duplicate', 'waiting'];
 
 function readTokens(theme: string): Map<string, string> {

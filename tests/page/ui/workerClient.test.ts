@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { runCode } from '../../src/features/exercises/runCode.ts';
-import { createWorkerClient, WORKER_LOAD_FAILURE, wrapWebWorker } from '../../src/ui/workerClient.ts';
+import { runCode } from '#page/features/exercises/runCode.ts';
+import { createWorkerClient, WORKER_LOAD_FAILURE, wrapWebWorker } from '#page/ui/workerClient.ts';
 
 let workers: FakeWorker[];
 

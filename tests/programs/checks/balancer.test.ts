@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
-import type { Distribution } from '../../../src/worlds/distribution/model/types.ts';
+import type { Distribution } from '#worlds/load-balancing/model/types.ts';
 import {
   allWorkersShareRush,
   noClientTimesOut,
   succeedAtLeast,
-} from '../../../src/worlds/distribution/teaching/program/checks.ts';
+} from '#worlds/load-balancing/teaching/program/checks.ts';
 import {
   getRecoveryPattern,
   getRetryPattern,
   getRoutingPattern,
   getSpreadPattern,
-} from '../../../src/worlds/distribution/teaching/program/patterns.ts';
+} from '#worlds/load-balancing/teaching/program/patterns.ts';
 import { entry, formatHarm, type Trace, toRun } from './trace.ts';
 
 /** A harm is shown one link delay, 0.5 s, after it happens. */

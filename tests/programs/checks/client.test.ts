@@ -1,19 +1,15 @@
 import { expect, it } from 'vitest';
-import type { Entry } from '../../../src/worlds/replicated-queue/model/protocol/entry.ts';
-import { append, EMPTY_LOG } from '../../../src/worlds/replicated-queue/model/protocol/log.ts';
-import type { ReplicatedQueue } from '../../../src/worlds/replicated-queue/model/types.ts';
-import {
-  type AppRequest,
-  toOperation,
-  toSubject,
-} from '../../../src/worlds/replicated-queue/teaching/program/appRequest.ts';
+import type { Entry } from '#worlds/raft/model/protocol/entry.ts';
+import { append, EMPTY_LOG } from '#worlds/raft/model/protocol/log.ts';
+import type { ReplicatedQueue } from '#worlds/raft/model/types.ts';
+import { type AppRequest, toOperation, toSubject } from '#worlds/raft/teaching/program/appRequest.ts';
 import {
   answeredInTime,
   confirmedAfterCommit,
   noDuplicates,
   readsAreFresh,
-} from '../../../src/worlds/replicated-queue/teaching/program/checks.ts';
-import { describeKeys, describeReads } from '../../../src/worlds/replicated-queue/teaching/program/patterns.ts';
+} from '#worlds/raft/teaching/program/checks.ts';
+import { describeKeys, describeReads } from '#worlds/raft/teaching/program/patterns.ts';
 import { outline } from './outline.ts';
 import { entry, formatHarm, type Trace, toRun } from './trace.ts';
 

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import type { LeaderElection } from '../../../src/worlds/leader-election/model/types.ts';
-import { assignedOnce, assignedWithin } from '../../../src/worlds/leader-election/teaching/program/checks.ts';
+import type { LeaderElection } from '#worlds/leader-election/model/types.ts';
+import { assignedOnce, assignedWithin } from '#worlds/leader-election/teaching/program/checks.ts';
 import {
   describeFencing,
   describeLease,
   describeRecovery,
   describeRenewal,
   describeStepDown,
-} from '../../../src/worlds/leader-election/teaching/program/patterns.ts';
+} from '#worlds/leader-election/teaching/program/patterns.ts';
 import { outline } from './outline.ts';
 import { entry, formatHarm, type Trace, toRun } from './trace.ts';
 

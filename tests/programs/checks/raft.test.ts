@@ -3,19 +3,16 @@ import {
   findStalledElection,
   findTwoLeaders,
   findUnelectedLeader,
-} from '../../../src/worlds/replicated-queue/teaching/program/server/findings/elections.ts';
-import {
-  countDoneJobs,
-  findStuckJob,
-} from '../../../src/worlds/replicated-queue/teaching/program/server/findings/jobs.ts';
+} from '#worlds/raft/teaching/program/server/findings/elections.ts';
+import { countDoneJobs, findStuckJob } from '#worlds/raft/teaching/program/server/findings/jobs.ts';
 import {
   findDeposedLeader,
   findNoLeader,
   findNoWinner,
-} from '../../../src/worlds/replicated-queue/teaching/program/server/findings/leadership.ts';
-import { findLogViolation } from '../../../src/worlds/replicated-queue/teaching/program/server/findings/logs.ts';
-import { electsLeader } from '../../../src/worlds/replicated-queue/teaching/program/server/progress.ts';
-import { electionSafety, needsMajority } from '../../../src/worlds/replicated-queue/teaching/program/server/votes.ts';
+} from '#worlds/raft/teaching/program/server/findings/leadership.ts';
+import { findLogViolation } from '#worlds/raft/teaching/program/server/findings/logs.ts';
+import { electsLeader } from '#worlds/raft/teaching/program/server/progress.ts';
+import { electionSafety, needsMajority } from '#worlds/raft/teaching/program/server/votes.ts';
 import { RaftTrace } from './raftTrace.ts';
 
 const JOB_1 = { term: 1, command: 'job 1' };

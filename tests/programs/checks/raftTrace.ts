@@ -1,5 +1,5 @@
-import type { RaftRun } from '../../../src/worlds/replicated-queue/model/types.ts';
-import type { LogEntry } from '../../../src/worlds/replicated-queue/teaching/program/server/state.ts';
+import type { RaftRun } from '#worlds/raft/model/types.ts';
+import type { LogEntry } from '#worlds/raft/teaching/program/server/state.ts';
 
 type Request = {
   readonly from: number;

@@ -1,6 +1,6 @@
-import type { RecordedRun } from '../../../src/narration/runHistory.ts';
-import type { WorldTypes } from '../../../src/simulation/kernel/types.ts';
-import type { Harm } from '../../../src/worlds/shared/programs/program.ts';
+import type { RecordedRun } from '#engine/narration/runHistory.ts';
+import type { WorldTypes } from '#engine/simulation/kernel/types.ts';
+import type { Harm } from '#worlds/common/programs/program.ts';
 
 /* Written traces, for the tables of the levels' checks. Times are seconds. */
 

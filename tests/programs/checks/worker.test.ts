@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { WorkQueue } from '../../../src/worlds/work-queue/model/types.ts';
+import type { WorkQueue } from '#worlds/work-queue/model/types.ts';
 import {
   firstRetryWithin,
   goodJobsSaved,
@@ -9,8 +9,8 @@ import {
   refusedAtMost,
   workersResumeWithin,
   workersSurvive,
-} from '../../../src/worlds/work-queue/teaching/program/checks.ts';
-import { getRetryPattern } from '../../../src/worlds/work-queue/teaching/program/patterns.ts';
+} from '#worlds/work-queue/teaching/program/checks.ts';
+import { getRetryPattern } from '#worlds/work-queue/teaching/program/patterns.ts';
 import { entry, formatHarm, type Trace, toRun } from './trace.ts';
 
 const run = (trace: Trace) => toRun<WorkQueue>(trace, { 'worker-1': {}, 'worker-2': {} });

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { findBug } from '../../../src/grader/search/findBug.ts';
-import { tryPlan } from '../../../src/grader/search/tryPlan.ts';
-import { findProgram } from '../../../src/worlds/registry/programs.ts';
+import { findBug } from '#runs/grader/search/findBug.ts';
+import { tryPlan } from '#runs/grader/search/tryPlan.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import { IS_FULL_SWEEP } from '../../support/fullSweep.ts';
 import { compile } from '../support.ts';
 

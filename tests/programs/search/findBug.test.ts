@@ -1,10 +1,10 @@
 import { setImmediate } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
-import { findBug } from '../../../src/grader/search/findBug.ts';
-import { retestPlan } from '../../../src/grader/search/retestPlan.ts';
-import type { PlanOutcome } from '../../../src/grader/search/tryPlan.ts';
-import type { FaultPlan } from '../../../src/worlds/shared/programs/faultPlan.ts';
-import type { FaultSearch } from '../../../src/worlds/shared/programs/program.ts';
+import { findBug } from '#runs/grader/search/findBug.ts';
+import { retestPlan } from '#runs/grader/search/retestPlan.ts';
+import type { PlanOutcome } from '#runs/grader/search/tryPlan.ts';
+import type { FaultPlan } from '#worlds/common/programs/faultPlan.ts';
+import type { FaultSearch } from '#worlds/common/programs/program.ts';
 
 /* The coordination of a search, with plans whose moves are numbers. */
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { search } from '../../../src/worlds/replicated-queue/teaching/program/server/search/search.ts';
+import { search } from '#worlds/raft/teaching/program/server/search/search.ts';
 
 const SETTINGS = { servers: 3, linkMs: 80, linkJitterMs: 0, messageDuplicationProbability: 0 };
 const withMoves = (...moves: unknown[]) => ({ seed: 1, settings: SETTINGS, moves });

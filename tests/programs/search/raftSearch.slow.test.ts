@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { getLevelScenario, replayProgram, runProgram } from '../../../src/grader/programs/levels.ts';
-import { findBug } from '../../../src/grader/search/findBug.ts';
-import { retestPlan } from '../../../src/grader/search/retestPlan.ts';
-import { tryPlan } from '../../../src/grader/search/tryPlan.ts';
-import type { RecordedRun } from '../../../src/narration/runHistory.ts';
-import { findProgram } from '../../../src/worlds/registry/programs.ts';
-import { listActions } from '../../../src/worlds/replicated-queue/teaching/program/server/search/actions.ts';
-import { edit } from '../../../src/worlds/shared/programs/edits.ts';
-import type { FaultPlan } from '../../../src/worlds/shared/programs/faultPlan.ts';
+import type { RecordedRun } from '#engine/narration/runHistory.ts';
+import { getLevelScenario, replayProgram, runProgram } from '#runs/grader/programs/levels.ts';
+import { findBug } from '#runs/grader/search/findBug.ts';
+import { retestPlan } from '#runs/grader/search/retestPlan.ts';
+import { tryPlan } from '#runs/grader/search/tryPlan.ts';
+import { edit } from '#worlds/common/programs/edits.ts';
+import type { FaultPlan } from '#worlds/common/programs/faultPlan.ts';
+import { listActions } from '#worlds/raft/teaching/program/server/search/actions.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import { compile } from '../support.ts';
 
 const raft = findProgram('raft')!;

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { tryPlan } from '../../../src/grader/search/tryPlan.ts';
-import { findProgram } from '../../../src/worlds/registry/programs.ts';
-import type { FaultPlan } from '../../../src/worlds/shared/programs/faultPlan.ts';
+import { tryPlan } from '#runs/grader/search/tryPlan.ts';
+import type { FaultPlan } from '#worlds/common/programs/faultPlan.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import { compile } from '../support.ts';
 import plans from './savedPlans.json' with { type: 'json' };
 

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { KNOWN_DIFFERENCES } from '../../../src/app/pages/knownDifferences.ts';
+import type { KNOWN_DIFFERENCES } from '#page/app/pages/knownDifferences.ts';
 import type { Scope } from './scope.ts';
 
 export type Result = { readonly [field: string]: number | boolean | string };

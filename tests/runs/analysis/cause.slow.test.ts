@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { explain } from '../../src/analysis/explain.ts';
-import { recordRun } from '../../src/analysis/record.ts';
-import { formatDiagnosis } from '../../src/narration/fix.ts';
-import { formatAnswer, type WhySubject } from '../../src/narration/why.ts';
-import { plainText } from '../../src/narration/wording.ts';
-import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { loadCase, loadReport } from '../support/fixes.ts';
+import { formatDiagnosis } from '#engine/narration/fix.ts';
+import { formatAnswer, type WhySubject } from '#engine/narration/why.ts';
+import { plainText } from '#engine/narration/wording.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { explain } from '#runs/analysis/explain.ts';
+import { recordRun } from '#runs/analysis/record.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { loadCase, loadReport } from '../../support/fixes.ts';
 
 const loadLink = (query: string): Scenario => loadCase(`s=${query}`);
 

@@ -1,17 +1,17 @@
 import { describe, expect, test, vi } from 'vitest';
-import { createLocalWorker } from '../../src/analysis/localWorker.ts';
-import { narrateWithinLimit } from '../../src/analysis/narrate.ts';
-import { runScenario } from '../../src/analysis/run.ts';
-import { findViolation } from '../../src/analysis/violations.ts';
-import { type AnalysisResponse, createWorkerHandler } from '../../src/analysis/worker.ts';
-import { main } from '../../src/cli/main.ts';
-import { createSession } from '../../src/playback/session.ts';
-import { EventLimitError } from '../../src/simulation/kernel/simulation.ts';
-import { readLink } from '../../src/simulation/scenarios/link.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { main } from '#cli/main.ts';
+import { EventLimitError } from '#engine/simulation/kernel/simulation.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { createLocalWorker } from '#runs/analysis/localWorker.ts';
+import { narrateWithinLimit } from '#runs/analysis/narrate.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { findViolation } from '#runs/analysis/violations.ts';
+import { type AnalysisResponse, createWorkerHandler } from '#runs/analysis/worker.ts';
+import { createSession } from '#runs/playback/session.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
 // The real limits take minutes to reach.
-vi.mock(import('../../src/simulation/scenarios/eventLimit.ts'), async (importOriginal) => ({
+vi.mock(import('#engine/simulation/scenarios/eventLimit.ts'), async (importOriginal) => ({
   ...(await importOriginal()),
   ...({ MAX_EVENTS: 5_000, MAX_PLAYED_EVENTS: 2_000, MAX_ANALYSED_EVENTS: 1_000, MAX_CAPTIONED_EVENTS: 900 } as object),
 }));

@@ -1,23 +1,23 @@
 import { expect, test } from 'vitest';
-import { getFaultIntervals } from '../../src/analysis/faultSweep/faultIntervals.ts';
-import { findVulnerabilities, type VulnerabilityReport } from '../../src/analysis/faultSweep/findVulnerabilities.ts';
+import { getSideScenario, mergeScripts, withParameter } from '#engine/simulation/scenarios/compare.ts';
+import { exportScenario } from '#engine/simulation/scenarios/scenario.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { getFaultIntervals } from '#runs/analysis/faultSweep/faultIntervals.ts';
+import { findVulnerabilities, type VulnerabilityReport } from '#runs/analysis/faultSweep/findVulnerabilities.ts';
 import {
   getFaultDurationMs,
   SINGLE_FAULTS,
   type SingleFault,
   trialEndMs,
   withFault,
-} from '../../src/analysis/faultSweep/singleFault.ts';
-import type { VulnerabilityStrip } from '../../src/analysis/faultSweep/strips.ts';
-import { runScenario } from '../../src/analysis/run.ts';
-import { findViolation } from '../../src/analysis/violations.ts';
-import { getSideScenario, mergeScripts, withParameter } from '../../src/simulation/scenarios/compare.ts';
-import { exportScenario } from '../../src/simulation/scenarios/scenario.ts';
-import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { getHarmRules } from '../../src/worlds/registry/harms.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+} from '#runs/analysis/faultSweep/singleFault.ts';
+import type { VulnerabilityStrip } from '#runs/analysis/faultSweep/strips.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { findViolation } from '#runs/analysis/violations.ts';
+import { getHarmRules } from '#worlds/registry/harms.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 const getScenario = (id: string): Scenario =>
   getSideScenario(catalogue.presets.find(({ preset }) => preset === id)!, 'first');

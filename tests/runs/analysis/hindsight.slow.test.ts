@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { explain } from '../../src/analysis/explain.ts';
-import { addHindsight } from '../../src/analysis/hindsight.ts';
-import type { Answer, Question } from '../../src/narration/why.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { getFixReport, loadCase } from '../support/fixes.ts';
+import type { Answer, Question } from '#engine/narration/why.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { explain } from '#runs/analysis/explain.ts';
+import { addHindsight } from '#runs/analysis/hindsight.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { getFixReport, loadCase } from '../../support/fixes.ts';
 
 /** By default, it asks about the whole run at its end. */
 function ask(scenario: Scenario, changes: Partial<Question> = {}): Answer {

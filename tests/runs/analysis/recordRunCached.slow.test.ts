@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { recordRun } from '../../src/analysis/record.ts';
-import { recordRunCached } from '../../src/analysis/recordRunCached.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { recordRun } from '#runs/analysis/record.ts';
+import { recordRunCached } from '#runs/analysis/recordRunCached.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 const naive = catalogue.presets.find(({ preset }) => preset === 'naive')!;
 const world = getWorld(naive.world)!;

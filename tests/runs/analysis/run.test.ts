@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { isBroken, runScenario } from '../../src/analysis/run.ts';
-import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
-import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
-import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { belfry, belfryWithStart, fakeCatalogue, midnight } from '../support/fakeWorld.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { isBroken, runScenario } from '#runs/analysis/run.ts';
+import { belfry, belfryWithStart, fakeCatalogue, midnight } from '../../support/fakeWorld.ts';
 
 const evening = (fields: object = {}): Scenario => {
   const checked = checkScenario({ format: 1, preset: 'evening', ...fields }, fakeCatalogue);

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { addRandomFaults, getApplicableFaultKinds, getDefaultFaultMix } from '../../src/analysis/randomFaults.ts';
-import { startRun } from '../../src/analysis/run.ts';
-import { fuzzWithSeed } from '../../src/analysis/search.ts';
-import { findViolation } from '../../src/analysis/violations.ts';
-import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
-import { FAULT_KINDS } from '../../src/simulation/scenarios/faultMix.ts';
-import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import { FAULT_KINDS } from '#engine/simulation/scenarios/faultMix.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { addRandomFaults, getApplicableFaultKinds, getDefaultFaultMix } from '#runs/analysis/randomFaults.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { fuzzWithSeed } from '#runs/analysis/search.ts';
+import { findViolation } from '#runs/analysis/violations.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 const loadPreset = (id: string, parameters: Scenario['parameters'] = {}) => {
   const scenario = getSideScenario(catalogue.presets.find(({ preset }) => preset === id)!, 'first');

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { deltaDebug } from '../../src/analysis/deltaDebug.ts';
-import { describeShrinkResult } from '../../src/analysis/descriptions.ts';
-import { recordRun } from '../../src/analysis/record.ts';
-import { groupWithRecoveries, shrink } from '../../src/analysis/shrink.ts';
-import { findViolation } from '../../src/analysis/violations.ts';
-import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
-import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import { deltaDebug } from '#runs/analysis/deltaDebug.ts';
+import { describeShrinkResult } from '#runs/analysis/descriptions.ts';
+import { recordRun } from '#runs/analysis/record.ts';
+import { groupWithRecoveries, shrink } from '#runs/analysis/shrink.ts';
+import { findViolation } from '#runs/analysis/violations.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 const getScenario = (id: string) => getSideScenario(catalogue.presets.find(({ preset }) => preset === id)!, 'first');
 

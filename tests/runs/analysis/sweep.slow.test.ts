@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { createLocalWorker } from '../../src/analysis/localWorker.ts';
-import { type AnalysisWorker, runSweep } from '../../src/analysis/pool.ts';
-import { runScenario } from '../../src/analysis/run.ts';
-import { planSweep, runSweepJob, type SweepLine, type SweepPlan } from '../../src/analysis/sweep.ts';
-import type { AnalysisRequest, AnalysisResponse } from '../../src/analysis/worker.ts';
-import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
-import type { Checked, Scenario } from '../../src/simulation/scenarios/types.ts';
-import { belfry, fakeCatalogue } from '../support/fakeWorld.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import type { Checked, Scenario } from '#engine/simulation/scenarios/types.ts';
+import { createLocalWorker } from '#runs/analysis/localWorker.ts';
+import { type AnalysisWorker, runSweep } from '#runs/analysis/pool.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { planSweep, runSweepJob, type SweepLine, type SweepPlan } from '#runs/analysis/sweep.ts';
+import type { AnalysisRequest, AnalysisResponse } from '#runs/analysis/worker.ts';
+import { belfry, fakeCatalogue } from '../../support/fakeWorld.ts';
 
 const unwrap = <T>(checked: Checked<T>): T => {
   if (!checked.ok) throw new Error(checked.problem.sentence);

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { findTroubleshootPage } from '../../src/analysis/troubleshootPage.ts';
-import { readQuestion } from '../../src/features/session/score/scoreQuestion.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import { readLink } from '../../src/simulation/scenarios/link.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { PlaygroundDriver } from '../support/playground/driver.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { readQuestion } from '#page/features/session/score/scoreQuestion.ts';
+import { findTroubleshootPage } from '#runs/analysis/troubleshootPage.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { PlaygroundDriver } from '../../support/playground/driver.ts';
 import cases from './troubleshootLinks.json' with { type: 'json' };
 
 /* The cases' pages are model-labelled. */

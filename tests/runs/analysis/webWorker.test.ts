@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { runSweep } from '../../src/analysis/pool.ts';
-import { planSweep, runSweepJob } from '../../src/analysis/sweep.ts';
-import { type AnalysisRequest, type AnalysisResponse, createWorkerHandler } from '../../src/analysis/worker.ts';
-import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
-import { wrapWebWorker } from '../../src/ui/workerClient.ts';
-import { belfry, fakeCatalogue } from '../support/fakeWorld.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import { wrapWebWorker } from '#page/ui/workerClient.ts';
+import { runSweep } from '#runs/analysis/pool.ts';
+import { planSweep, runSweepJob } from '#runs/analysis/sweep.ts';
+import { type AnalysisRequest, type AnalysisResponse, createWorkerHandler } from '#runs/analysis/worker.ts';
+import { belfry, fakeCatalogue } from '../../support/fakeWorld.ts';
 
 const checked = checkScenario({ format: 1, preset: 'morning', untilMs: 2_000 }, fakeCatalogue);
 if (!checked.ok) throw new Error(checked.problem.sentence);

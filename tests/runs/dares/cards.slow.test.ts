@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { DareProgress } from '../../src/dares/judge.ts';
+import type { DareProgress } from '#runs/dares/judge.ts';
+import { getPlayground } from '../../support/playground/driver.ts';
 import { openLink } from '../forks/support.ts';
-import { getPlayground } from '../support/playground/driver.ts';
 import { playSetup, type Step } from './playSetup.ts';
 import { readProgress } from './readProgress.ts';
 import toolSolutions from './toolSolutions.json' with { type: 'json' };

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
-import { DareTracker } from '../../src/dares/dareTracker.ts';
-import { openPlayground, PlaygroundDriver, SETUP_IDS } from '../support/playground/driver.ts';
+import { DareTracker } from '#runs/dares/dareTracker.ts';
+import { openPlayground, PlaygroundDriver, SETUP_IDS } from '../../support/playground/driver.ts';
 import { readCases } from './cases.ts';
 import { playSetup } from './playSetup.ts';
 import { readProgress } from './readProgress.ts';

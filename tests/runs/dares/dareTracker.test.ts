@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { DareTracker } from '../../src/dares/dareTracker.ts';
-import { complete } from '../../src/forks/task.ts';
-import { type DareStage, typedConditions } from '../../src/worlds/shared/picture/dare.ts';
-import { createFakeRun, SECOND } from '../support/playground/fakeRun.ts';
+import { DareTracker } from '#runs/dares/dareTracker.ts';
+import { complete } from '#runs/forks/task.ts';
+import { type DareStage, typedConditions } from '#worlds/common/picture/dare.ts';
+import { createFakeRun, SECOND } from '../../support/playground/fakeRun.ts';
 
 const { count, level, rise } = typedConditions();
 const stage: DareStage = {

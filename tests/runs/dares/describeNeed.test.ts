@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { describeNeed } from '../../src/dares/describeNeed.ts';
-import { type DareStage, typedConditions } from '../../src/worlds/shared/picture/dare.ts';
-import { getPlayground, SETUP_IDS } from '../support/playground/driver.ts';
+import { describeNeed } from '#runs/dares/describeNeed.ts';
+import { type DareStage, typedConditions } from '#worlds/common/picture/dare.ts';
+import { getPlayground, SETUP_IDS } from '../../support/playground/driver.ts';
 
 const { level, count } = typedConditions();
 const read = () => 0;

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { type DareProgress, judge, openStage } from '../../src/dares/judge.ts';
-import type { ProcessView, TraceEntry, WorldView } from '../../src/simulation/kernel/types.ts';
+import type { ProcessView, TraceEntry, WorldView } from '#engine/simulation/kernel/types.ts';
+import { type DareProgress, judge, openStage } from '#runs/dares/judge.ts';
 import {
   type DareMoment,
   type DareStage,
   findSettledFault,
   isInTouch,
   typedConditions,
-} from '../../src/worlds/shared/picture/dare.ts';
+} from '#worlds/common/picture/dare.ts';
 
 const { level, count, flag, metric, rise, occurrences, findLast } = typedConditions();
 const apps = level('Apps', metric('apps'), { min: 2 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { getPlayground, SETUP_IDS } from '../support/playground/driver.ts';
+import { getPlayground, SETUP_IDS } from '../../support/playground/driver.ts';
 
 describe.each(SETUP_IDS)('on a phone, %s', (preset) => {
   const { dares, buttons, sliders, mainSliderId } = getPlayground(preset);

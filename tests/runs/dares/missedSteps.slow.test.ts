@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { DareTracker } from '../../src/dares/dareTracker.ts';
-import { findMissedSteps, findUndoneStep } from '../../src/dares/missedSteps.ts';
-import { complete } from '../../src/forks/task.ts';
+import { DareTracker } from '#runs/dares/dareTracker.ts';
+import { findMissedSteps, findUndoneStep } from '#runs/dares/missedSteps.ts';
+import { complete } from '#runs/forks/task.ts';
+import { PlaygroundDriver } from '../../support/playground/driver.ts';
 import { askStory, askWhatHelps, getRun } from '../forks/support.ts';
-import { PlaygroundDriver } from '../support/playground/driver.ts';
 import { readCases } from './cases.ts';
 import { playSetup } from './playSetup.ts';
 

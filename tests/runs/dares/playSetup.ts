@@ -1,16 +1,16 @@
-import { startRun } from '../../src/analysis/run.ts';
-import { type DareProgress, judge, openStage } from '../../src/dares/judge.ts';
-import { getPressCommands } from '../../src/features/session/pressCommands.ts';
-import { readMetrics } from '../../src/playback/metricSamples.ts';
-import type { Command, Json, TraceEntry, WorldView } from '../../src/simulation/kernel/types.ts';
-import { getSettingCommands, listOptions } from '../../src/simulation/scenarios/fixRows.ts';
-import { checkChange } from '../../src/simulation/scenarios/scriptValidation.ts';
-import { readSlider } from '../../src/simulation/scenarios/sliders.ts';
-import type { ScenarioEntry, World } from '../../src/simulation/scenarios/types.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import type { Dare } from '../../src/worlds/shared/picture/dare.ts';
-import type { Playground } from '../../src/worlds/shared/picture/playground.ts';
-import { getPlayground, getPlaygroundPreset } from '../support/playground/driver.ts';
+import type { Command, Json, TraceEntry, WorldView } from '#engine/simulation/kernel/types.ts';
+import { getSettingCommands, listOptions } from '#engine/simulation/scenarios/fixRows.ts';
+import { checkChange } from '#engine/simulation/scenarios/scriptValidation.ts';
+import { readSlider } from '#engine/simulation/scenarios/sliders.ts';
+import type { ScenarioEntry, World } from '#engine/simulation/scenarios/types.ts';
+import { getPressCommands } from '#page/features/session/pressCommands.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { type DareProgress, judge, openStage } from '#runs/dares/judge.ts';
+import { readMetrics } from '#runs/playback/metricSamples.ts';
+import type { Dare } from '#worlds/common/picture/dare.ts';
+import type { Playground } from '#worlds/common/picture/playground.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { getPlayground, getPlaygroundPreset } from '../../support/playground/driver.ts';
 
 /** A second of viewing since the playground opened, a control's id, and its value. `command` is a click on the picture. */
 export type Step = readonly [second: number, control: string, value?: Json];

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../../src/simulation/kernel/types.ts';
+import type { Command } from '#engine/simulation/kernel/types.ts';
+import { IS_FULL_SWEEP } from '../../support/fullSweep.ts';
+import { getPlayground, PlaygroundDriver, SETUP_IDS } from '../../support/playground/driver.ts';
 import { askStory, askWhatHelps, readCounterfactual, readScore } from '../forks/support.ts';
-import { IS_FULL_SWEEP } from '../support/fullSweep.ts';
-import { getPlayground, PlaygroundDriver, SETUP_IDS } from '../support/playground/driver.ts';
 import { readCases } from './cases.ts';
 import { playSetup, type Sample, type Step, type Variant } from './playSetup.ts';
 

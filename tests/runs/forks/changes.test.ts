@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { getChangeSubject } from '../../src/forks/counterfactual/changeSubject.ts';
-import { Counterfactual } from '../../src/forks/counterfactual/counterfactual.ts';
-import { dependsOnTriedMove, findFixChange } from '../../src/forks/counterfactual/fixChange.ts';
-import { isConfounded, listGestures } from '../../src/forks/gestures.ts';
-import { complete } from '../../src/forks/task.ts';
-import { createFakeRun, FAKE_WORLD, type Formula, SECOND, USUAL } from '../support/playground/fakeRun.ts';
+import { getChangeSubject } from '#runs/forks/counterfactual/changeSubject.ts';
+import { Counterfactual } from '#runs/forks/counterfactual/counterfactual.ts';
+import { dependsOnTriedMove, findFixChange } from '#runs/forks/counterfactual/fixChange.ts';
+import { isConfounded, listGestures } from '#runs/forks/gestures.ts';
+import { complete } from '#runs/forks/task.ts';
+import { createFakeRun, FAKE_WORLD, type Formula, SECOND, USUAL } from '../../support/playground/fakeRun.ts';
 
 type Tried = [at: number, keptUntil: number];
 

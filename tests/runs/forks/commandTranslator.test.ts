@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { CommandTranslator } from '../../src/forks/counterfactual/commandTranslator.ts';
-import type { Command, KernelWorld, WorldView } from '../../src/simulation/kernel/types.ts';
+import type { Command, KernelWorld, WorldView } from '#engine/simulation/kernel/types.ts';
+import { CommandTranslator } from '#runs/forks/counterfactual/commandTranslator.ts';
 
 /** The servers are a, b and c. `faults` apply to a. */
 type Cluster = { leader?: string; extra?: string; faults?: object; rules?: object[]; messages?: object[] };

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { compare, getGap, type Intent } from '../../src/forks/comparison.ts';
-import { describeGain, describeGap, selectEffect } from '../../src/forks/effect.ts';
-import type { FixOption } from '../../src/simulation/scenarios/fixRows.ts';
-import type { Outcome } from '../../src/worlds/shared/picture/outcome.ts';
-import { BACKLOG, OUTCOMES, PARKED, TWICE, type Values } from '../support/playground/sampleOutcomes.ts';
+import type { FixOption } from '#engine/simulation/scenarios/fixRows.ts';
+import { compare, getGap, type Intent } from '#runs/forks/comparison.ts';
+import { describeGain, describeGap, selectEffect } from '#runs/forks/effect.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
+import { BACKLOG, OUTCOMES, PARKED, TWICE, type Values } from '../../support/playground/sampleOutcomes.ts';
 import { endingAt, toTrial } from './trials.ts';
 
 const choose = (option: Partial<FixOption>): Intent => ({

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
-import { Counterfactual } from '../../src/forks/counterfactual/counterfactual.ts';
-import { selectEffect } from '../../src/forks/effect.ts';
-import { openPlayground } from '../support/playground/driver.ts';
+import { Counterfactual } from '#runs/forks/counterfactual/counterfactual.ts';
+import { selectEffect } from '#runs/forks/effect.ts';
+import { openPlayground } from '../../support/playground/driver.ts';
 
 import { getRun, limitForks, openLink, readCounterfactual, readCounterfactualSentence, readScore } from './support.ts';
 

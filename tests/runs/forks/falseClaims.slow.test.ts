@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { selectEffect } from '../../src/forks/effect.ts';
-import { IS_FULL_SWEEP } from '../support/fullSweep.ts';
+import { selectEffect } from '#runs/forks/effect.ts';
+import { IS_FULL_SWEEP } from '../../support/fullSweep.ts';
 import { openLink, readCounterfactual } from './support.ts';
 
 const open = (preset: string, seed: number, fault: string, atMs: number) =>

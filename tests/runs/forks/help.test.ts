@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { describeMissingOffers } from '../../src/forks/help/describeHelp.ts';
-import { describeMoves, listMoves, type Move } from '../../src/forks/help/moves.ts';
-import { findWhatHelps } from '../../src/forks/help/whatHelps.ts';
-import { complete } from '../../src/forks/task.ts';
-import type { Outcome } from '../../src/worlds/shared/picture/outcome.ts';
-import type { PlaygroundAlarm } from '../../src/worlds/shared/picture/playground.ts';
-import { createFakeRun, type Formula, SECOND, USUAL } from '../support/playground/fakeRun.ts';
-import { BACKLOG, DONE, LATE, LOST, PARKED, SPLIT } from '../support/playground/sampleOutcomes.ts';
+import { describeMissingOffers } from '#runs/forks/help/describeHelp.ts';
+import { describeMoves, listMoves, type Move } from '#runs/forks/help/moves.ts';
+import { findWhatHelps } from '#runs/forks/help/whatHelps.ts';
+import { complete } from '#runs/forks/task.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
+import type { PlaygroundAlarm } from '#worlds/common/picture/playground.ts';
+import { createFakeRun, type Formula, SECOND, USUAL } from '../../support/playground/fakeRun.ts';
+import { BACKLOG, DONE, LATE, LOST, PARKED, SPLIT } from '../../support/playground/sampleOutcomes.ts';
 
 type Subject = Outcome | PlaygroundAlarm;
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { describeNeed } from '../../src/dares/describeNeed.ts';
-import type { Parameters } from '../../src/simulation/kernel/types.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import { describeNeed } from '#runs/dares/describeNeed.ts';
+import { getPlaygroundPreset, openPlayground, PlaygroundDriver, SETUP_IDS } from '../../support/playground/driver.ts';
 import { readProgress } from '../dares/readProgress.ts';
-import { getPlaygroundPreset, openPlayground, PlaygroundDriver, SETUP_IDS } from '../support/playground/driver.ts';
 import { askWhatHelps, openLink, readScore } from './support.ts';
 
 const open = (setup: string, actions: string, atMs: number) =>

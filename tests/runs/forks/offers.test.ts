@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { describeOffer } from '../../src/forks/help/describeHelp.ts';
-import type { Move } from '../../src/forks/help/moves.ts';
+import { describeOffer } from '#runs/forks/help/describeHelp.ts';
+import type { Move } from '#runs/forks/help/moves.ts';
 import {
   type Baseline,
   confirms,
@@ -11,8 +11,8 @@ import {
   toOffer,
   weakensSafeguard,
   worsens,
-} from '../../src/forks/help/offers.ts';
-import type { Outcome } from '../../src/worlds/shared/picture/outcome.ts';
+} from '#runs/forks/help/offers.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import {
   BACKLOG,
   DONE,
@@ -22,7 +22,7 @@ import {
   REFUSED,
   SPLIT,
   type Values,
-} from '../support/playground/sampleOutcomes.ts';
+} from '../../support/playground/sampleOutcomes.ts';
 import { endingAt } from './trials.ts';
 
 const move = (kind: Move['kind'], more = {}): Move => ({ kind, verb: kind, object: '', commands: [], ...more });

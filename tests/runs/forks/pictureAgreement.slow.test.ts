@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import type { WorldView } from '../../src/simulation/kernel/types.ts';
-import { listQueue } from '../../src/worlds/work-queue/model/metrics/jobPlaces.ts';
-import type { WorkQueue } from '../../src/worlds/work-queue/model/types.ts';
+import type { WorldView } from '#engine/simulation/kernel/types.ts';
+import { listQueue } from '#worlds/work-queue/model/metrics/jobPlaces.ts';
+import type { WorkQueue } from '#worlds/work-queue/model/types.ts';
+import { readSteps } from '../../page/features/why/support.ts';
 import { readProgress } from '../dares/readProgress.ts';
-import { readSteps } from '../features/why/support.ts';
 import { askWhatHelps, openLink, readScore } from './support.ts';
 
 /* Moments at which the text once disagreed with the picture. What it must say instead is model-labelled. */

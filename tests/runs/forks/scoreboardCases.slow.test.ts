@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readQuestion } from '../../src/features/session/score/scoreQuestion.ts';
+import { readQuestion } from '#page/features/session/score/scoreQuestion.ts';
 import cases from './scoreboardCases.json' with { type: 'json' };
 import { askStory, askWhatHelps, openLink, readCounterfactual, readScore } from './support.ts';
 

@@ -1,16 +1,16 @@
-import { toLines } from '../../scripts/diagnosis/forkAnswers.ts';
-import { readQuestion } from '../../src/features/session/score/scoreQuestion.ts';
-import { createScoreReader } from '../../src/features/session/score/scoreReading.ts';
-import { Counterfactual } from '../../src/forks/counterfactual/counterfactual.ts';
-import { describeMoves } from '../../src/forks/help/moves.ts';
-import { findWhatHelps } from '../../src/forks/help/whatHelps.ts';
-import { toPlaygroundRun } from '../../src/forks/playgroundRun.ts';
-import { complete } from '../../src/forks/task.ts';
-import { readLink } from '../../src/simulation/scenarios/link.ts';
-import { draftStory } from '../../src/stories/draftStory.ts';
-import { toWhyRequest } from '../../src/stories/storyRequest.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { PlaygroundDriver } from '../support/playground/driver.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { readQuestion } from '#page/features/session/score/scoreQuestion.ts';
+import { createScoreReader } from '#page/features/session/score/scoreReading.ts';
+import { Counterfactual } from '#runs/forks/counterfactual/counterfactual.ts';
+import { describeMoves } from '#runs/forks/help/moves.ts';
+import { findWhatHelps } from '#runs/forks/help/whatHelps.ts';
+import { toPlaygroundRun } from '#runs/forks/playgroundRun.ts';
+import { complete } from '#runs/forks/task.ts';
+import { draftStory } from '#runs/stories/draftStory.ts';
+import { toWhyRequest } from '#runs/stories/storyRequest.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { toLines } from '../../../scripts/diagnosis/forkAnswers.ts';
+import { PlaygroundDriver } from '../../support/playground/driver.ts';
 
 export function openLink(hash: string): PlaygroundDriver {
   const link = readLink(hash, catalogue);

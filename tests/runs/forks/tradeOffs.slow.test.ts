@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { getGap } from '../../src/forks/comparison.ts';
-import { describeOffer } from '../../src/forks/help/describeHelp.ts';
-import { listMoves } from '../../src/forks/help/moves.ts';
-import type { Offer } from '../../src/forks/help/offers.ts';
-import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
-import { describeRow, isSwitch } from '../../src/simulation/scenarios/fixRows.ts';
-import { openPlayground, type PlaygroundDriver, SETUP_IDS } from '../support/playground/driver.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { describeRow, isSwitch } from '#engine/simulation/scenarios/fixRows.ts';
+import { getGap } from '#runs/forks/comparison.ts';
+import { describeOffer } from '#runs/forks/help/describeHelp.ts';
+import { listMoves } from '#runs/forks/help/moves.ts';
+import type { Offer } from '#runs/forks/help/offers.ts';
+import { openPlayground, type PlaygroundDriver, SETUP_IDS } from '../../support/playground/driver.ts';
 import { askWhatHelps, getRun, openLink } from './support.ts';
 
 const SLOW_WORKER = '#/play?s=sandbox-uneven&r=7&do=slow:worker-3;5@18182.816&t=39498.713&e=7';

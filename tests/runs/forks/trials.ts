@@ -1,5 +1,5 @@
-import type { Trial } from '../../src/forks/help/trials.ts';
-import { toSample, type Values } from '../support/playground/sampleOutcomes.ts';
+import type { Trial } from '#runs/forks/help/trials.ts';
+import { toSample, type Values } from '../../support/playground/sampleOutcomes.ts';
 
 export function toTrial(start: Values, ...later: Values[]): Trial {
   const samples = later.map((values) => toSample(values));

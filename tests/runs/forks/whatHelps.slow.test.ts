@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { describeMoves } from '../../src/forks/help/moves.ts';
+import { describeMoves } from '#runs/forks/help/moves.ts';
 import moments from './moments.json' with { type: 'json' };
 import { askStory, askWhatHelps, limitForks, openLink, readScore } from './support.ts';
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { closeScopes } from '../../src/grader/sandbox/closeScopes.ts';
-import { draw } from '../../src/simulation/kernel/random.ts';
-import { IS_FULL_SWEEP } from '../support/fullSweep.ts';
-import { generateScopes } from '../support/generateScopes.ts';
-import { runInQuickJS, runInV8 } from '../support/runInEngines.ts';
+import { draw } from '#engine/simulation/kernel/random.ts';
+import { closeScopes } from '#runs/grader/sandbox/closeScopes.ts';
+import { IS_FULL_SWEEP } from '../../support/fullSweep.ts';
+import { generateScopes } from '../../support/generateScopes.ts';
+import { runInQuickJS, runInV8 } from '../../support/runInEngines.ts';
 
 /* Node's V8 is the reference. */
 

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { isCSharp } from '../../src/grader/csharpDetection.ts';
-import { compileProgram } from '../../src/grader/programs/runtime.ts';
-import { compileRule, loadEngine } from '../../src/grader/sandbox/sandbox.ts';
-import { formatPackageCommand } from '../../src/package/packageCommand.ts';
-import { afterFailure } from '../../src/worlds/work-queue/teaching/exercises/afterFailure/index.ts';
-import { workerProgram } from '../../src/worlds/work-queue/teaching/program/program.ts';
+import { formatPackageCommand } from '#common/package/packageCommand.ts';
+import { isCSharp } from '#runs/grader/csharpDetection.ts';
+import { compileProgram } from '#runs/grader/programs/runtime.ts';
+import { compileRule, loadEngine } from '#runs/grader/sandbox/sandbox.ts';
+import { afterFailure } from '#worlds/work-queue/teaching/exercises/afterFailure/index.ts';
+import { workerProgram } from '#worlds/work-queue/teaching/program/program.ts';
 
 const engine = await loadEngine(readFileSync('node_modules/quickjs-wasi/quickjs.wasm'));
 

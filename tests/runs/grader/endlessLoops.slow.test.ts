@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { getLevelScenario, runProgram, toMistake } from '../../src/grader/programs/levels.ts';
-import { compileProgram } from '../../src/grader/programs/runtime.ts';
-import { loadEngine } from '../../src/grader/sandbox/sandbox.ts';
-import { findProgram, programs } from '../../src/worlds/registry/programs.ts';
-import type { Program } from '../../src/worlds/shared/programs/program.ts';
-import { evaluateRuleBody } from '../support/hostileRules.ts';
+import { getLevelScenario, runProgram, toMistake } from '#runs/grader/programs/levels.ts';
+import { compileProgram } from '#runs/grader/programs/runtime.ts';
+import { loadEngine } from '#runs/grader/sandbox/sandbox.ts';
+import type { Program } from '#worlds/common/programs/program.ts';
+import { findProgram, programs } from '#worlds/registry/programs.ts';
+import { evaluateRuleBody } from '../../support/hostileRules.ts';
 
 const engine = await loadEngine(readFileSync('node_modules/quickjs-wasi/quickjs.wasm'));
 const worker = findProgram('worker')!;

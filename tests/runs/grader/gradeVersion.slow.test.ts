@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { runScenario } from '../../src/analysis/run.ts';
-import { gradeVersion } from '../../src/grader/gradeVersion.ts';
-import { readLink, writeLink } from '../../src/simulation/scenarios/link.ts';
-import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
-import { exercises } from '../../src/worlds/registry/exercises.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { getRuleVersions } from '../../src/worlds/shared/exercises/exercise.ts';
+import { readLink, writeLink } from '#engine/simulation/scenarios/link.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { gradeVersion } from '#runs/grader/gradeVersion.ts';
+import { getRuleVersions } from '#worlds/common/exercises/exercise.ts';
+import { exercises } from '#worlds/registry/exercises.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 describe.each(exercises.map((exercise) => [exercise.id, exercise] as const))('%s', (id, exercise) => {
   test('shows four versions, of which only the solution passes every check', () => {

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { handleCodeRequest } from '../../src/grader/codeRunner.ts';
-import { loadEngine } from '../../src/grader/sandbox/sandbox.ts';
-import { exercises } from '../../src/worlds/registry/exercises.ts';
-import type { Exercise } from '../../src/worlds/shared/exercises/exercise.ts';
-import { createMutants } from '../support/mutants.ts';
-import { SAMPLE_RULES } from '../support/sampleRules.ts';
+import { handleCodeRequest } from '#runs/grader/codeRunner.ts';
+import { loadEngine } from '#runs/grader/sandbox/sandbox.ts';
+import type { Exercise } from '#worlds/common/exercises/exercise.ts';
+import { exercises } from '#worlds/registry/exercises.ts';
+import { createMutants } from '../../support/mutants.ts';
+import { SAMPLE_RULES } from '../../support/sampleRules.ts';
 
 const engine = await loadEngine(readFileSync('node_modules/quickjs-wasi/quickjs.wasm'));
 

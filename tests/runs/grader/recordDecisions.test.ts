@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { runScenario } from '../../src/analysis/run.ts';
-import { handleCodeRequest } from '../../src/grader/codeRunner.ts';
-import { decideWith, gradeTestCase } from '../../src/grader/grade.ts';
-import { getGradingContext } from '../../src/grader/gradeVersion.ts';
-import type { CodeEvent } from '../../src/grader/messages.ts';
-import { loadEngine } from '../../src/grader/sandbox/sandbox.ts';
-import { chooseWorker } from '../../src/worlds/distribution/teaching/exercises/chooseWorker/index.ts';
-import { afterFailure } from '../../src/worlds/work-queue/teaching/exercises/afterFailure/index.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { handleCodeRequest } from '#runs/grader/codeRunner.ts';
+import { decideWith, gradeTestCase } from '#runs/grader/grade.ts';
+import { getGradingContext } from '#runs/grader/gradeVersion.ts';
+import type { CodeEvent } from '#runs/grader/messages.ts';
+import { loadEngine } from '#runs/grader/sandbox/sandbox.ts';
+import { chooseWorker } from '#worlds/load-balancing/teaching/exercises/chooseWorker/index.ts';
+import { afterFailure } from '#worlds/work-queue/teaching/exercises/afterFailure/index.ts';
 
 const engine = await loadEngine(readFileSync('node_modules/quickjs-wasi/quickjs.wasm'));
 

@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { runScenario } from '../../src/analysis/run.ts';
-import { decideWith } from '../../src/grader/grade.ts';
-import { getGradingContext } from '../../src/grader/gradeVersion.ts';
-import { compileRule, loadEngine } from '../../src/grader/sandbox/sandbox.ts';
-import type { Json } from '../../src/simulation/kernel/types.ts';
-import { recordRule } from '../../src/simulation/scenarios/recordedRule.ts';
-import { exercises } from '../../src/worlds/registry/exercises.ts';
-import { createTestCaseScenario } from '../../src/worlds/shared/exercises/exercise.ts';
-import { afterFailure } from '../../src/worlds/work-queue/teaching/exercises/afterFailure/index.ts';
-import { evaluateRuleBody, HOSTILE_RULES } from '../support/hostileRules.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import { recordRule } from '#engine/simulation/scenarios/recordedRule.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { decideWith } from '#runs/grader/grade.ts';
+import { getGradingContext } from '#runs/grader/gradeVersion.ts';
+import { compileRule, loadEngine } from '#runs/grader/sandbox/sandbox.ts';
+import { createTestCaseScenario } from '#worlds/common/exercises/exercise.ts';
+import { exercises } from '#worlds/registry/exercises.ts';
+import { afterFailure } from '#worlds/work-queue/teaching/exercises/afterFailure/index.ts';
+import { evaluateRuleBody, HOSTILE_RULES } from '../../support/hostileRules.ts';
 
 const engine = await loadEngine(readFileSync('node_modules/quickjs-wasi/quickjs.wasm'));
 

@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { handleCodeRequest } from '../../src/grader/codeRunner.ts';
-import { gradeScenario } from '../../src/grader/grade.ts';
-import type { CodeEvent } from '../../src/grader/messages.ts';
-import { loadEngine } from '../../src/grader/sandbox/sandbox.ts';
-import { getRecordedDecider } from '../../src/simulation/scenarios/recordedRule.ts';
-import { type Exercise, getAllChecks } from '../../src/worlds/shared/exercises/exercise.ts';
-import { afterFailure } from '../../src/worlds/work-queue/teaching/exercises/afterFailure/index.ts';
-import { onResult } from '../../src/worlds/work-queue/teaching/exercises/onResult/index.ts';
-import { world as workQueue } from '../../src/worlds/work-queue/world.ts';
+import { getRecordedDecider } from '#engine/simulation/scenarios/recordedRule.ts';
+import { handleCodeRequest } from '#runs/grader/codeRunner.ts';
+import { gradeScenario } from '#runs/grader/grade.ts';
+import type { CodeEvent } from '#runs/grader/messages.ts';
+import { loadEngine } from '#runs/grader/sandbox/sandbox.ts';
+import { type Exercise, getAllChecks } from '#worlds/common/exercises/exercise.ts';
+import { afterFailure } from '#worlds/work-queue/teaching/exercises/afterFailure/index.ts';
+import { onResult } from '#worlds/work-queue/teaching/exercises/onResult/index.ts';
+import { world as workQueue } from '#worlds/work-queue/world.ts';
 
 const engine = await loadEngine(readFileSync('node_modules/quickjs-wasi/quickjs.wasm'));
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { getGuestScript } from '../../src/grader/sandbox/guestScript.ts';
-import { runInQuickJS } from '../support/runInEngines.ts';
+import { getGuestScript } from '#runs/grader/sandbox/guestScript.ts';
+import { runInQuickJS } from '../../support/runInEngines.ts';
 
 /* Node's own `structuredClone` is the reference. `a` is the value, and `b` its copy. */
 

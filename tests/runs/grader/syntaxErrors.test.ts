@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { type CodeError, RuleCodeError } from '../../src/grader/ruleCodeError.ts';
-import { transpile } from '../../src/grader/sandbox/transpile.ts';
-import { programLoaders } from '../../src/worlds/registry/programLoaders.ts';
+import { type CodeError, RuleCodeError } from '#runs/grader/ruleCodeError.ts';
+import { transpile } from '#runs/grader/sandbox/transpile.ts';
+import { programLoaders } from '#worlds/registry/programLoaders.ts';
 
 function findError(code: string): CodeError | undefined {
   try {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { recordRun } from '../../src/analysis/record.ts';
-import { gradeVersion } from '../../src/grader/gradeVersion.ts';
-import { getEntriesOfKind } from '../../src/narration/entries.ts';
-import { world } from '../../src/worlds/leader-election/world.ts';
-import { getFailures } from '../support/gradeRule.ts';
-import { WRONG_RULES } from '../support/wrongRules.ts';
+import { getEntriesOfKind } from '#engine/narration/entries.ts';
+import { recordRun } from '#runs/analysis/record.ts';
+import { gradeVersion } from '#runs/grader/gradeVersion.ts';
+import { world } from '#worlds/leader-election/world.ts';
+import { getFailures } from '../../support/gradeRule.ts';
+import { WRONG_RULES } from '../../support/wrongRules.ts';
 
 /** A link to a failure stores its explanation, and the scenario format limits that. */
 const MAX_STOP_TEXT_LENGTH = 300;

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { LIVE_LIMITS } from '../../src/live-protocol/limits.ts';
-import { type Listener, LiveSession, type Role } from '../../src/live-protocol/liveSession.ts';
-import { parseParticipantUpdate, parsePresenterUpdate, type SessionUpdate } from '../../src/live-protocol/messages.ts';
-import { countSolvedDares } from '../../src/live-protocol/submissions.ts';
-import { parseUpdateWith, toUpdate } from '../support/participantUpdates.ts';
+import { LIVE_LIMITS } from '#runs/live-protocol/limits.ts';
+import { type Listener, LiveSession, type Role } from '#runs/live-protocol/liveSession.ts';
+import { parseParticipantUpdate, parsePresenterUpdate, type SessionUpdate } from '#runs/live-protocol/messages.ts';
+import { countSolvedDares } from '#runs/live-protocol/submissions.ts';
+import { parseUpdateWith, toUpdate } from '../../support/participantUpdates.ts';
 
 const clockAt = (viewMicros: number) => ({ viewMicros, atMs: 0, speed: 1, speedSetting: 1 });
 const run = { opened: '#/play?s=naive' };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { LIVE_LIMITS } from '../../src/live-protocol/limits.ts';
-import type { Listener } from '../../src/live-protocol/liveSession.ts';
-import { LiveSessionRegistry } from '../../src/live-protocol/liveSessionRegistry.ts';
+import { LIVE_LIMITS } from '#runs/live-protocol/limits.ts';
+import type { Listener } from '#runs/live-protocol/liveSession.ts';
+import { LiveSessionRegistry } from '#runs/live-protocol/liveSessionRegistry.ts';
 
 const createListener = (): Listener => ({ role: 'phone', lastVersion: 0, send: () => true });
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { LiveSession } from '../../src/live-protocol/liveSession.ts';
-import type { SubmissionChange } from '../../src/live-protocol/messages.ts';
-import { applyChange, EMPTY_SUBMISSION } from '../../src/live-protocol/submissions.ts';
-import { parseUpdateWith, toUpdate } from '../support/participantUpdates.ts';
+import { LiveSession } from '#runs/live-protocol/liveSession.ts';
+import type { SubmissionChange } from '#runs/live-protocol/messages.ts';
+import { applyChange, EMPTY_SUBMISSION } from '#runs/live-protocol/submissions.ts';
+import { parseUpdateWith, toUpdate } from '../../support/participantUpdates.ts';
 
 const merge = (...changes: SubmissionChange[]) => changes.reduce(applyChange, EMPTY_SUBMISSION);
 const run = (code: string, passed: string[], program = 'worker') => ({ programs: [{ program, passed, code }] });

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { LIVE_LIMITS } from '../../src/live-protocol/limits.ts';
+import { LIVE_LIMITS } from '#runs/live-protocol/limits.ts';
 import {
   applyChange,
   collectScores,
   countTries,
   EMPTY_SUBMISSION,
   isEmptySubmission,
-} from '../../src/live-protocol/submissions.ts';
-import { parseUpdateWith } from '../support/participantUpdates.ts';
+} from '#runs/live-protocol/submissions.ts';
+import { parseUpdateWith } from '../../support/participantUpdates.ts';
 
 const withKeys = <Value>(count: number, value: Value, prefix = '') =>
   Object.fromEntries(Array.from({ length: count }, (_, index) => [`${prefix}${index}`, value]));

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { createComparison } from '../../src/playback/comparison.ts';
-import { createSession, type Session } from '../../src/playback/session.ts';
-import { fillParameters } from '../../src/simulation/scenarios/parameters.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { oneSlowWorker } from '../../src/worlds/distribution/library/oneSlowWorker.ts';
-import { world as distribution } from '../../src/worlds/distribution/world.ts';
-import type { MetricId } from '../../src/worlds/registry/metricIds.ts';
+import { fillParameters } from '#engine/simulation/scenarios/parameters.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { createComparison } from '#runs/playback/comparison.ts';
+import { createSession, type Session } from '#runs/playback/session.ts';
+import { oneSlowWorker } from '#worlds/load-balancing/library/oneSlowWorker.ts';
+import { world as distribution } from '#worlds/load-balancing/world.ts';
+import type { MetricId } from '#worlds/registry/metricIds.ts';
 
 const withDefaults = (scenario: Scenario): Scenario => {
   const parameters = fillParameters(distribution, scenario.parameters);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { requireDistinctIds } from '../../src/playback/recording.ts';
+import { requireDistinctIds } from '#runs/playback/recording.ts';
 
 test('rejects two folds with the same id', () => {
   const [jobs, leaders] = ['jobs', 'leaders'].map((id) => ({ id, entryKinds: [], start: 0, step: () => 0 }));

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { createComparison } from '../../src/playback/comparison.ts';
+import { createComparison } from '#runs/playback/comparison.ts';
 import {
   FOLLOWER_LAG_MS,
   followPresenter,
   MAX_EXTRAPOLATION_MS,
   type PlaybackAnchor,
   PresenterClockEstimator,
-} from '../../src/playback/followPresenter.ts';
-import { createSession, type Session } from '../../src/playback/session.ts';
-import { tokenScenario, tokenWorld } from '../support/tokenWorld.ts';
+} from '#runs/playback/followPresenter.ts';
+import { createSession, type Session } from '#runs/playback/session.ts';
+import { tokenScenario, tokenWorld } from '../../support/tokenWorld.ts';
 
 const playing = (atMs: number, speed = 1): PlaybackAnchor => ({ viewMicros: atMs * 1000 * speed, atMs, speed });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createFrameLimiter } from '../../src/playback/frameLimiter.ts';
+import { createFrameLimiter } from '#runs/playback/frameLimiter.ts';
 
 const REFRESH_RATES = [59.94, 60, 75, 90, 120, 144, 165, 240];
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { createComparison } from '../../src/playback/comparison.ts';
-import { followPresenter } from '../../src/playback/followPresenter.ts';
-import { createFrameLimiter } from '../../src/playback/frameLimiter.ts';
-import { type FrameHost, PAUSED_WHILE_AWAY, startFrameLoop } from '../../src/playback/frameLoop.ts';
-import { createSession, type Session } from '../../src/playback/session.ts';
-import { tokenScenario, tokenWorld } from '../support/tokenWorld.ts';
+import { createComparison } from '#runs/playback/comparison.ts';
+import { followPresenter } from '#runs/playback/followPresenter.ts';
+import { createFrameLimiter } from '#runs/playback/frameLimiter.ts';
+import { type FrameHost, PAUSED_WHILE_AWAY, startFrameLoop } from '#runs/playback/frameLoop.ts';
+import { createSession, type Session } from '#runs/playback/session.ts';
+import { tokenScenario, tokenWorld } from '../../support/tokenWorld.ts';
 
 /** A fake browser whose animation frames the test triggers. */
 class FakeHost implements FrameHost {

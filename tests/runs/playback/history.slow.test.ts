@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { BEFORE_BOOT, History } from '../../src/playback/history.ts';
-import { createSimulation } from '../../src/simulation/kernel/simulation.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
-import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
-import type { Scenario, ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
-import { allFolds, captureRunState, freshRun } from '../support/freshRun.ts';
-import { GOSSIP_PARAMETERS, gossipWorld } from '../support/gossip.ts';
-import { tokenScenario, tokenWorld } from '../support/tokenWorld.ts';
+import { createSimulation } from '#engine/simulation/kernel/simulation.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { toKernelScript } from '#engine/simulation/scenarios/scenario.ts';
+import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { BEFORE_BOOT, History } from '#runs/playback/history.ts';
+import { allFolds, captureRunState, freshRun } from '../../support/freshRun.ts';
+import { GOSSIP_PARAMETERS, gossipWorld } from '../../support/gossip.ts';
+import { tokenScenario, tokenWorld } from '../../support/tokenWorld.ts';
 
 const UNTIL_MS = 120;
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { estimateAddedBytes, estimateBytes } from '../../src/playback/keyframeSize.ts';
-import { emptyVector } from '../../src/simulation/kernel/chunkedVector.ts';
+import { emptyVector } from '#engine/simulation/kernel/chunkedVector.ts';
+import { estimateAddedBytes, estimateBytes } from '#runs/playback/keyframeSize.ts';
 
 describe('the size of a keyframe', () => {
   it('counts shared objects once, within a keyframe and across keyframes', () => {

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { getLevelScenario, getProgramWorld, runProgram } from '../../src/grader/programs/levels.ts';
-import type { StepRules } from '../../src/narration/stepRules.ts';
-import { createDecisionReader, type Decision, isStepOf } from '../../src/playback/lastDecision.ts';
-import type { Session, SessionOptions } from '../../src/playback/session.ts';
-import { readDecision, readStep } from '../../src/playback/steps.ts';
-import type { Address } from '../../src/simulation/kernel/types.ts';
-import { cardLoaders } from '../../src/worlds/registry/cards.ts';
-import { programs } from '../../src/worlds/registry/programs.ts';
-import { compile } from '../programs/support.ts';
-import { openSession } from '../support/librarySession.ts';
+import type { StepRules } from '#engine/narration/stepRules.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { getLevelScenario, getProgramWorld, runProgram } from '#runs/grader/programs/levels.ts';
+import { createDecisionReader, type Decision, isStepOf } from '#runs/playback/lastDecision.ts';
+import type { Session, SessionOptions } from '#runs/playback/session.ts';
+import { readDecision, readStep } from '#runs/playback/steps.ts';
+import { cardLoaders } from '#worlds/registry/cards.ts';
+import { programs } from '#worlds/registry/programs.ts';
+import { compile } from '../../programs/support.ts';
+import { openSession } from '../../support/librarySession.ts';
 
 const SETUPS = [
   { preset: 'sandbox-retries', target: 'worker-1', micros: 12_000_000 },

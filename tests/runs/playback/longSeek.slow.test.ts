@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { createComparison } from '../../src/playback/comparison.ts';
-import { followPresenter } from '../../src/playback/followPresenter.ts';
-import type { Playable } from '../../src/playback/frameLoop.ts';
-import { createSession, type Session } from '../../src/playback/session.ts';
-import type { SessionActions } from '../../src/playback/types.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { tokenScenario, tokenWorld } from '../support/tokenWorld.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { createComparison } from '#runs/playback/comparison.ts';
+import { followPresenter } from '#runs/playback/followPresenter.ts';
+import type { Playable } from '#runs/playback/frameLoop.ts';
+import { createSession, type Session } from '#runs/playback/session.ts';
+import type { SessionActions } from '#runs/playback/types.ts';
+import { tokenScenario, tokenWorld } from '../../support/tokenWorld.ts';
 
 const TARGET = 1_000_000;
 const INJECT = { do: 'inject', hops: 2 };

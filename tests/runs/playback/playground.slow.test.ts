@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { toPlayground } from '../../src/playback/playground.ts';
-import type { Session } from '../../src/playback/session.ts';
-import type { Command } from '../../src/simulation/kernel/types.ts';
-import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getPreset, openSession, watch } from '../support/librarySession.ts';
+import type { Command } from '#engine/simulation/kernel/types.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import { toPlayground } from '#runs/playback/playground.ts';
+import type { Session } from '#runs/playback/session.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getPreset, openSession, watch } from '../../support/librarySession.ts';
 
 const set = (parameter: string, value: number | boolean): Command => ({ do: 'set', parameter, value });
 const getVerbs = (session: Session) => session.getState().scenario.script.map((entry) => entry.do);

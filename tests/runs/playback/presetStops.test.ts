@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { createSession, type Session } from '../../src/playback/session.ts';
-import type { Stop } from '../../src/simulation/scenarios/types.ts';
-import { tokenScenario, tokenWorld } from '../support/tokenWorld.ts';
+import type { Stop } from '#engine/simulation/scenarios/types.ts';
+import { createSession, type Session } from '#runs/playback/session.ts';
+import { tokenScenario, tokenWorld } from '../../support/tokenWorld.ts';
 
 const FRAME_MS = 100;
 const PRESET_STOP: Stop = { when: { atMs: 200 }, why: 'Node 1 is about to pass it on.' };

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { startRun } from '../../src/analysis/run.ts';
-import { getLevelScenario, getProgramWorld, runProgram } from '../../src/grader/programs/levels.ts';
-import type { ProcessReport } from '../../src/playback/processReport.ts';
-import { getSideScenario, SIDES } from '../../src/simulation/scenarios/compare.ts';
-import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { programs } from '../../src/worlds/registry/programs.ts';
-import { compile } from '../programs/support.ts';
-import { getFacts, listTexts, startWithReports } from '../support/processReports.ts';
+import { getSideScenario, SIDES } from '#engine/simulation/scenarios/compare.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { getLevelScenario, getProgramWorld, runProgram } from '#runs/grader/programs/levels.ts';
+import type { ProcessReport } from '#runs/playback/processReport.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { programs } from '#worlds/registry/programs.ts';
+import { compile } from '../../programs/support.ts';
+import { getFacts, listTexts, startWithReports } from '../../support/processReports.ts';
 
 const SAMPLES = 23;
 const MAX_MS = 60_000;

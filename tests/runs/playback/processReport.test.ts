@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { ProcessReport } from '../../src/playback/processReport.ts';
-import type { Address, TraceEntry } from '../../src/simulation/kernel/types.ts';
-import { openFirstSide } from '../support/openLink.ts';
-import { getColumn, getFacts, listTexts, startWithReports } from '../support/processReports.ts';
+import type { Address, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { ProcessReport } from '#runs/playback/processReport.ts';
+import { openFirstSide } from '../../support/openLink.ts';
+import { getColumn, getFacts, listTexts, startWithReports } from '../../support/processReports.ts';
 
 /** Plays a link, and offers its cards beside its trace. */
 async function play(link: string, untilMs: number) {

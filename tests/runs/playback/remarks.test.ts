@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { createSession, type Session } from '../../src/playback/session.ts';
-import type { Scenario, Stop } from '../../src/simulation/scenarios/types.ts';
-import { tokenScenario, tokenWorld } from '../support/tokenWorld.ts';
+import type { Scenario, Stop } from '#engine/simulation/scenarios/types.ts';
+import { createSession, type Session } from '#runs/playback/session.ts';
+import { tokenScenario, tokenWorld } from '../../support/tokenWorld.ts';
 
 const CRASH = { do: 'crash', target: 'node-1' };
 const at = (atMs: number): Stop => ({ when: { atMs }, why: `It is ${atMs}.`, at: ['node-1'] });

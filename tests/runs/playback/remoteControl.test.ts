@@ -1,8 +1,8 @@
 import { describe, expect, test, vi } from 'vitest';
-import type { RemoteControl } from '../../src/playback/remoteControl.ts';
-import { createSession } from '../../src/playback/session.ts';
-import type { SessionActions } from '../../src/playback/types.ts';
-import { tokenScenario, tokenWorld } from '../support/tokenWorld.ts';
+import type { RemoteControl } from '#runs/playback/remoteControl.ts';
+import { createSession } from '#runs/playback/session.ts';
+import type { SessionActions } from '#runs/playback/types.ts';
+import { tokenScenario, tokenWorld } from '../../support/tokenWorld.ts';
 
 const CRASH = { do: 'crash', target: 'node-1' };
 

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import { decideWith, gradeTestCase } from '../../src/grader/grade.ts';
-import { History } from '../../src/playback/history.ts';
-import { createSession, type Session } from '../../src/playback/session.ts';
-import { getRecordedDecider } from '../../src/simulation/scenarios/recordedRule.ts';
-import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import type { RuleVersion } from '../../src/worlds/shared/exercises/exercise.ts';
-import { afterFailure } from '../../src/worlds/work-queue/teaching/exercises/afterFailure/index.ts';
+import { getRecordedDecider } from '#engine/simulation/scenarios/recordedRule.ts';
+import { toKernelScript } from '#engine/simulation/scenarios/scenario.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { decideWith, gradeTestCase } from '#runs/grader/grade.ts';
+import { History } from '#runs/playback/history.ts';
+import { createSession, type Session } from '#runs/playback/session.ts';
+import type { RuleVersion } from '#worlds/common/exercises/exercise.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { afterFailure } from '#worlds/work-queue/teaching/exercises/afterFailure/index.ts';
 
 const world = getWorld('work-queue')!;
 const [outage] = afterFailure.testCases;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type EditableScenario, withActions, withEntriesReplaced } from '../../src/playback/editableScenario.ts';
+import { type EditableScenario, withActions, withEntriesReplaced } from '#runs/playback/editableScenario.ts';
 
 it('keeps an edited end before a new action, even after the edit state was stored', () => {
   const outage = { atMs: 1_000, do: 'outage' };

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { RunView } from '../../src/playback/history.ts';
+import type { RunView } from '#runs/playback/history.ts';
 import {
   describeFigure,
   describeWindow,
@@ -9,11 +9,11 @@ import {
   readFigure,
   readValue,
   takeSample,
-} from '../../src/playback/scoreboard.ts';
-import type { SessionState } from '../../src/playback/types.ts';
-import { formatGap, LEADERS, type Outcome, total } from '../../src/worlds/shared/picture/outcome.ts';
-import { createFakeRun, FAKE_WORLD, SECOND } from '../support/playground/fakeRun.ts';
-import { BACKLOG, DONE, LOST, OUTCOMES, toSample, type Values, WAIT } from '../support/playground/sampleOutcomes.ts';
+} from '#runs/playback/scoreboard.ts';
+import type { SessionState } from '#runs/playback/types.ts';
+import { formatGap, LEADERS, type Outcome, total } from '#worlds/common/picture/outcome.ts';
+import { createFakeRun, FAKE_WORLD, SECOND } from '../../support/playground/fakeRun.ts';
+import { BACKLOG, DONE, LOST, OUTCOMES, toSample, type Values, WAIT } from '../../support/playground/sampleOutcomes.ts';
 
 it.each([
   [false, 1.2, 1.2],

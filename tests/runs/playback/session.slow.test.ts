@@ -1,25 +1,19 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { getRecentDrops } from '../../src/playback/folds.ts';
-import {
-  createSession,
-  PAST_CHANGED,
-  RUN_HAS_ENDED,
-  RUN_STARTED_AGAIN,
-  type Session,
-} from '../../src/playback/session.ts';
-import type { EventLogRow } from '../../src/playback/types.ts';
-import { invariant } from '../../src/simulation/kernel/invariant.ts';
-import { msToMicros } from '../../src/simulation/kernel/time.ts';
-import type { Command, TraceEntry, WorldView } from '../../src/simulation/kernel/types.ts';
-import type { Metric } from '../../src/simulation/metrics/metric.ts';
-import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import type { MetricId } from '../../src/worlds/registry/metricIds.ts';
-import { naive } from '../../src/worlds/work-queue/library/naive.ts';
-import { world as workQueue } from '../../src/worlds/work-queue/world.ts';
-import { freshRun } from '../support/freshRun.ts';
-import { tokenScenario, tokenWorld } from '../support/tokenWorld.ts';
+import { invariant } from '#engine/simulation/kernel/invariant.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Command, TraceEntry, WorldView } from '#engine/simulation/kernel/types.ts';
+import type { Metric } from '#engine/simulation/metrics/metric.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { getRecentDrops } from '#runs/playback/folds.ts';
+import { createSession, PAST_CHANGED, RUN_HAS_ENDED, RUN_STARTED_AGAIN, type Session } from '#runs/playback/session.ts';
+import type { EventLogRow } from '#runs/playback/types.ts';
+import type { MetricId } from '#worlds/registry/metricIds.ts';
+import { naive } from '#worlds/work-queue/library/naive.ts';
+import { world as workQueue } from '#worlds/work-queue/world.ts';
+import { freshRun } from '../../support/freshRun.ts';
+import { tokenScenario, tokenWorld } from '../../support/tokenWorld.ts';
 
 const CRASH: Command = { do: 'crash', target: 'node-1' };
 const RESTART: Command = { do: 'restart', target: 'node-1' };

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { Slowdown } from '../../src/narration/types.ts';
-import { createSession, type Session } from '../../src/playback/session.ts';
-import { getSpeedFactor } from '../../src/playback/slowMotion.ts';
-import { tokenScenario, tokenWorld } from '../support/tokenWorld.ts';
+import type { Slowdown } from '#engine/narration/types.ts';
+import { createSession, type Session } from '#runs/playback/session.ts';
+import { getSpeedFactor } from '#runs/playback/slowMotion.ts';
+import { tokenScenario, tokenWorld } from '../../support/tokenWorld.ts';
 
 const SLOWDOWNS: readonly Slowdown[] = [
   { fromMs: 1_000, toMs: 1_100, factor: 0.1 },

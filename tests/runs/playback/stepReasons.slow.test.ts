@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { getWorldCards, loadWorldCards } from '../../src/features/session/cards/worldCards.ts';
-import { readStep } from '../../src/playback/steps.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { getPreset, openSession } from '../support/librarySession.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { getWorldCards, loadWorldCards } from '#page/features/session/cards/worldCards.ts';
+import { readStep } from '#runs/playback/steps.ts';
+import { getPreset, openSession } from '../../support/librarySession.ts';
 
 /** The sentences of the notable steps in a run's first 15 s, one per line. */
 async function narrate(preset: string, parameters: Scenario['parameters']): Promise<string> {

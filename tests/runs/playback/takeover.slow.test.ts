@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { isFault } from '../../src/playback/takeover.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { outages } from '../../src/worlds/registry/outages.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { getPreset, openSession } from '../support/librarySession.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { isFault } from '#runs/playback/takeover.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { outages } from '#worlds/registry/outages.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { getPreset, openSession } from '../../support/librarySession.ts';
 
 const NOTICE = 'You have taken over. The scenario’s own faults are off.';
 const SLOW_DOWN = { do: 'slow', target: 'worker-1', factor: 2 };

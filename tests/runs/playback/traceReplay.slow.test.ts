@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { BEFORE_BOOT } from '../../src/playback/history.ts';
-import type { Session } from '../../src/playback/session.ts';
-import { TraceReplay } from '../../src/playback/traceReplay.ts';
-import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
-import { createTestSession } from '../features/session/testSession.tsx';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { BEFORE_BOOT } from '#runs/playback/history.ts';
+import type { Session } from '#runs/playback/session.ts';
+import { TraceReplay } from '#runs/playback/traceReplay.ts';
+import { createTestSession } from '../../page/features/session/testSession.tsx';
 
 const createCollector = () => {
   const entries: TraceEntry[] = [];

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { createSession, type Session } from '../../src/playback/session.ts';
-import { sideBySide } from '../../src/simulation/scenarios/sideBySide.ts';
-import { tokenScenario, tokenWorld } from '../support/tokenWorld.ts';
+import { sideBySide } from '#engine/simulation/scenarios/sideBySide.ts';
+import { createSession, type Session } from '#runs/playback/session.ts';
+import { tokenScenario, tokenWorld } from '../../support/tokenWorld.ts';
 
 const CRASH = { do: 'crash', target: 'node-1' };
 const state = (session: Session) => session.getState();

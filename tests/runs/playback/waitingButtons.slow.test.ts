@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { performKeyAction } from '../../src/features/session/actions.ts';
-import { startAgain } from '../../src/features/timeline/startAgain.ts';
-import { loadCatalogue } from '../../src/state/catalogues.ts';
-import { getPlaygroundPreset, openPlayground, PlaygroundDriver } from '../support/playground/driver.ts';
+import { performKeyAction } from '#page/features/session/actions.ts';
+import { startAgain } from '#page/features/timeline/startAgain.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { getPlaygroundPreset, openPlayground, PlaygroundDriver } from '../../support/playground/driver.ts';
 
 await Promise.all(['shared-state', 'work-queue'].map((id) => loadCatalogue(id)));
 

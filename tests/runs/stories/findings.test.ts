@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { findCause } from '../../src/stories/causes.ts';
-import { openReplays } from '../../src/stories/draftStory.ts';
-import { explainSurvival } from '../../src/stories/survival.ts';
-import { SHARED_LINKS } from '../support/sharedLinks.ts';
+import { findCause } from '#runs/stories/causes.ts';
+import { openReplays } from '#runs/stories/draftStory.ts';
+import { explainSurvival } from '#runs/stories/survival.ts';
+import { SHARED_LINKS } from '../../support/sharedLinks.ts';
 import { requestLink } from './support.ts';
 
 // `sharedLinks.slow.test.ts` has the whole stories of these links.

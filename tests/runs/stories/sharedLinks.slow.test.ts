@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { Action } from '../../src/stories/actions.ts';
-import { openReplays, tellStory } from '../../src/stories/draftStory.ts';
-import { investigate } from '../../src/stories/findings.ts';
-import type { Attempt, Contrast, Cure } from '../../src/stories/fixes.ts';
-import type { Replay } from '../../src/stories/replays.ts';
-import { SHARED_LINKS } from '../support/sharedLinks.ts';
+import type { Action } from '#runs/stories/actions.ts';
+import { openReplays, tellStory } from '#runs/stories/draftStory.ts';
+import { investigate } from '#runs/stories/findings.ts';
+import type { Attempt, Contrast, Cure } from '#runs/stories/fixes.ts';
+import type { Replay } from '#runs/stories/replays.ts';
+import { SHARED_LINKS } from '../../support/sharedLinks.ts';
 import { requestLink } from './support.ts';
 
 /** A story's findings as plain values. An action goes by its last command's verb or parameter. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { listLinkedTimes } from '../../src/narration/wording.ts';
-import { draftStory } from '../../src/stories/draftStory.ts';
-import { toWhyRequest } from '../../src/stories/storyRequest.ts';
+import { listLinkedTimes } from '#engine/narration/wording.ts';
+import { draftStory } from '#runs/stories/draftStory.ts';
+import { toWhyRequest } from '#runs/stories/storyRequest.ts';
 import { requestLink } from './support.ts';
 
 const slowDown = (factor: number) =>

@@ -1,10 +1,10 @@
-import { draw } from '../../src/simulation/kernel/random.ts';
-import { microsToMs } from '../../src/simulation/kernel/time.ts';
-import { readLink } from '../../src/simulation/scenarios/link.ts';
-import { type StoryRequest, toStoryRequest } from '../../src/stories/storyRequest.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getPlaygroundPreset, PlaygroundDriver } from '../support/playground/driver.ts';
-import { actAtRandom } from '../support/playground/randomAction.ts';
+import { draw } from '#engine/simulation/kernel/random.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { type StoryRequest, toStoryRequest } from '#runs/stories/storyRequest.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getPlaygroundPreset, PlaygroundDriver } from '../../support/playground/driver.ts';
+import { actAtRandom } from '../../support/playground/randomAction.ts';
 
 export function requestLink(link: string): StoryRequest {
   const opened = readLink(link, catalogue);

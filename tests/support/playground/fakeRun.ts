@@ -1,9 +1,9 @@
-import type { PlaygroundRun } from '../../../src/forks/playgroundRun.ts';
-import { TRUE_RATE_PPM } from '../../../src/simulation/kernel/processClock.ts';
-import type { Fold, ScriptEntry, TraceEntry, WorldView } from '../../../src/simulation/kernel/types.ts';
-import { fixSwitch } from '../../../src/simulation/scenarios/fixRows.ts';
-import { parameterSlider } from '../../../src/simulation/scenarios/sliders.ts';
-import type { ScenarioEntry, World } from '../../../src/simulation/scenarios/types.ts';
+import { TRUE_RATE_PPM } from '#engine/simulation/kernel/processClock.ts';
+import type { Fold, ScriptEntry, TraceEntry, WorldView } from '#engine/simulation/kernel/types.ts';
+import { fixSwitch } from '#engine/simulation/scenarios/fixRows.ts';
+import { parameterSlider } from '#engine/simulation/scenarios/sliders.ts';
+import type { ScenarioEntry, World } from '#engine/simulation/scenarios/types.ts';
+import type { PlaygroundRun } from '#runs/forks/playgroundRun.ts';
 import { OUTCOMES, SPLIT, STALLED, type Values } from './sampleOutcomes.ts';
 
 /* A playground whose outcomes follow a formula, so that a table can state a whole run in one row. */

@@ -1,20 +1,20 @@
-import { findBlockingRule } from '../../../src/simulation/kernel/network.ts';
-import { getProcess, getProcesses } from '../../../src/simulation/kernel/processLookup.ts';
-import type { EntryKind, EntryOf, TraceEntry, WorldTypes, WorldView } from '../../../src/simulation/kernel/types.ts';
-import type { Band } from '../../../src/simulation/metrics/metric.ts';
-import { sumBy } from '../../../src/utils/math.ts';
-import type { Distribution } from '../../../src/worlds/distribution/model/types.ts';
-import type { LeaderElection } from '../../../src/worlds/leader-election/model/types.ts';
-import { type ByWorld, getForWorld } from '../../../src/worlds/registry/ids.ts';
-import { isFollowed, listLeaders } from '../../../src/worlds/replicated-queue/model/protocol/index.ts';
-import type { JobQueue } from '../../../src/worlds/replicated-queue/model/protocol/replicatedQueue.ts';
-import type { ReplicatedQueue } from '../../../src/worlds/replicated-queue/model/types.ts';
-import type { ProducerData } from '../../../src/worlds/shared/model/producer.ts';
-import { INITIAL_COUNTER } from '../../../src/worlds/shared-state/model/protocol/constants.ts';
-import { getCommittedLikes, holdsLike } from '../../../src/worlds/shared-state/model/queries.ts';
-import type { SharedState } from '../../../src/worlds/shared-state/model/types.ts';
-import type { Streams } from '../../../src/worlds/streams/model/types.ts';
-import type { WorkQueue } from '../../../src/worlds/work-queue/model/types.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { findBlockingRule } from '#engine/simulation/kernel/network.ts';
+import { getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { EntryKind, EntryOf, TraceEntry, WorldTypes, WorldView } from '#engine/simulation/kernel/types.ts';
+import type { Band } from '#engine/simulation/metrics/metric.ts';
+import type { ProducerData } from '#worlds/common/model/producer.ts';
+import type { LeaderElection } from '#worlds/leader-election/model/types.ts';
+import type { Distribution } from '#worlds/load-balancing/model/types.ts';
+import { isFollowed, listLeaders } from '#worlds/raft/model/protocol/index.ts';
+import type { JobQueue } from '#worlds/raft/model/protocol/replicatedQueue.ts';
+import type { ReplicatedQueue } from '#worlds/raft/model/types.ts';
+import { type ByWorld, getForWorld } from '#worlds/registry/ids.ts';
+import { INITIAL_COUNTER } from '#worlds/shared-state/model/protocol/constants.ts';
+import { getCommittedLikes, holdsLike } from '#worlds/shared-state/model/queries.ts';
+import type { SharedState } from '#worlds/shared-state/model/types.ts';
+import type { Streams } from '#worlds/streams/model/types.ts';
+import type { WorkQueue } from '#worlds/work-queue/model/types.ts';
 
 /*
  * Counts what each meter's label says, from the trace and the processes' data, without the worlds' metrics. No entry

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
-import { viewingToMicros } from '../../../src/playback/playground.ts';
-import { draw } from '../../../src/simulation/kernel/random.ts';
-import { listOtherSettings } from '../../../src/simulation/scenarios/fixRows.ts';
+import { draw } from '#engine/simulation/kernel/random.ts';
+import { listOtherSettings } from '#engine/simulation/scenarios/fixRows.ts';
+import { viewingToMicros } from '#runs/playback/playground.ts';
 import type { PlaygroundDriver } from './driver.ts';
 
 /** Returns a number from 0 up to 1. */

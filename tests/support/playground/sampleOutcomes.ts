@@ -1,5 +1,5 @@
-import { type Outcome, total } from '../../../src/worlds/shared/picture/outcome.ts';
-import type { PlaygroundAlarm } from '../../../src/worlds/shared/picture/playground.ts';
+import { type Outcome, total } from '#worlds/common/picture/outcome.ts';
+import type { PlaygroundAlarm } from '#worlds/common/picture/playground.ts';
 
 /* One outcome of each sort, for table tests. Each reads as "3 jobs lost". */
 

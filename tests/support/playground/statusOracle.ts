@@ -1,11 +1,11 @@
 import { expect } from 'vitest';
-import { getProcesses } from '../../../src/simulation/kernel/processLookup.ts';
-import { msToMicros } from '../../../src/simulation/kernel/time.ts';
-import type { TraceEntry, WorldView } from '../../../src/simulation/kernel/types.ts';
-import { isPlaygroundPreset } from '../../../src/simulation/scenarios/playgroundPreset.ts';
-import { sumBy } from '../../../src/utils/math.ts';
-import { type ByWorld, getForWorld } from '../../../src/worlds/registry/ids.ts';
-import type { ProducerData } from '../../../src/worlds/shared/model/producer.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { TraceEntry, WorldView } from '#engine/simulation/kernel/types.ts';
+import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
+import type { ProducerData } from '#worlds/common/model/producer.ts';
+import { type ByWorld, getForWorld } from '#worlds/registry/ids.ts';
 import { freshUncheckedRun } from '../freshRun.ts';
 import type { PlaygroundDriver } from './driver.ts';
 import { hasLeader } from './meterOracle.ts';

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { failurePages } from '../../src/app/failurePages.prepared.ts';
-import { checkSubject } from '../../src/config-check/checkSubject.ts';
-import { FAILURES } from '../../src/config-check/failures.ts';
-import { readSubjects } from '../../src/config-check/reader/readSubjects.ts';
-import { STACK_CHECKS } from '../../src/config-check/stacks.ts';
-import { getStacksWithCode } from '../../src/recipes/fixCode.ts';
-import type { StackId } from '../../src/vendors/stacks.ts';
+import { getStacksWithCode } from '#engine/recipes/fixCode.ts';
+import type { StackId } from '#engine/vendors/stacks.ts';
+import { failurePages } from '#page/app/failurePages.prepared.ts';
+import { checkSubject } from '#tools/config-check/checkSubject.ts';
+import { FAILURES } from '#tools/config-check/failures.ts';
+import { readSubjects } from '#tools/config-check/reader/readSubjects.ts';
+import { STACK_CHECKS } from '#tools/config-check/stacks.ts';
 import { type CheckInput, checkConfig, createInput } from './configs.ts';
 
 const getIds = (input: CheckInput) => checkConfig(input).findings.map(({ id }) => id);

@@ -1,10 +1,10 @@
-import { checkSubject } from '../../src/config-check/checkSubject.ts';
-import type { Subject } from '../../src/config-check/reader/types.ts';
-import { getAbsentValues } from '../../src/config-check/reader/values.ts';
-import type { JobTimes, Settings } from '../../src/config-check/rule.ts';
-import { getStackCheck } from '../../src/config-check/stacks.ts';
-import type { StackId } from '../../src/vendors/stacks.ts';
-import { writeVendorValue } from '../../src/vendors/writeValue.ts';
+import type { StackId } from '#engine/vendors/stacks.ts';
+import { writeVendorValue } from '#engine/vendors/writeValue.ts';
+import { checkSubject } from '#tools/config-check/checkSubject.ts';
+import type { Subject } from '#tools/config-check/reader/types.ts';
+import { getAbsentValues } from '#tools/config-check/reader/values.ts';
+import type { JobTimes, Settings } from '#tools/config-check/rule.ts';
+import { getStackCheck } from '#tools/config-check/stacks.ts';
 
 export type CheckInput = { readonly subject: Subject; readonly jobs: JobTimes };
 

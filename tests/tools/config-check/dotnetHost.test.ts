@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { readLinkedFinding, writeLinkedFinding } from '../../src/config-check/linkedFinding.ts';
-import { STACK_CHECKS } from '../../src/config-check/stacks.ts';
+import { readLinkedFinding, writeLinkedFinding } from '#tools/config-check/linkedFinding.ts';
+import { STACK_CHECKS } from '#tools/config-check/stacks.ts';
 import { checkFiles } from './reader/checkFiles.ts';
 
 /* The keys that the host reads, and their order, were checked with .NET 10. */

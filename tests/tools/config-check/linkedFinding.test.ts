@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { checkSubject } from '../../src/config-check/checkSubject.ts';
-import { readLinkedFinding } from '../../src/config-check/linkedFinding.ts';
-import { STACK_CHECKS } from '../../src/config-check/stacks.ts';
-import type { SubjectReport } from '../../src/config-check/types.ts';
+import { checkSubject } from '#tools/config-check/checkSubject.ts';
+import { readLinkedFinding } from '#tools/config-check/linkedFinding.ts';
+import { STACK_CHECKS } from '#tools/config-check/stacks.ts';
+import type { SubjectReport } from '#tools/config-check/types.ts';
 import { checkFiles } from './reader/checkFiles.ts';
 
 const summarize = ({ settings, findings }: SubjectReport) => ({

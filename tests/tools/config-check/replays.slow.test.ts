@@ -1,20 +1,20 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { runScenario } from '../../src/analysis/run.ts';
-import { judgeRules } from '../../src/config-check/judgeRules.ts';
-import { toScenario } from '../../src/config-check/replay.ts';
-import { findReplayKind } from '../../src/config-check/replayTexts.ts';
-import { REPLAY_VERDICTS } from '../../src/config-check/replayVerdicts.ts';
-import type { Settings } from '../../src/config-check/rule.ts';
-import { getSetup } from '../../src/config-check/setup.ts';
-import { getStackCheck } from '../../src/config-check/stacks.ts';
-import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
-import { linkClass, readLink, writeLink } from '../../src/simulation/scenarios/link.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import type { StackId } from '../../src/vendors/stacks.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { facts } from '../../src/worlds/work-queue/explanations/result/index.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { linkClass, readLink, writeLink } from '#engine/simulation/scenarios/link.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { StackId } from '#engine/vendors/stacks.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { judgeRules } from '#tools/config-check/judgeRules.ts';
+import { toScenario } from '#tools/config-check/replay.ts';
+import { findReplayKind } from '#tools/config-check/replayTexts.ts';
+import { REPLAY_VERDICTS } from '#tools/config-check/replayVerdicts.ts';
+import type { Settings } from '#tools/config-check/rule.ts';
+import { getSetup } from '#tools/config-check/setup.ts';
+import { getStackCheck } from '#tools/config-check/stacks.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { facts } from '#worlds/work-queue/explanations/result/index.ts';
 import { type CheckInput, checkConfig, createInput } from './configs.ts';
 
 /** Opens the scenario through its link, and runs it. */

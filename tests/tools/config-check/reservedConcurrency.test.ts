@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { getFormFields, withFormFields } from '../../src/app/pages/check/formFields.ts';
-import { checkSubject } from '../../src/config-check/checkSubject.ts';
+import { getFormFields, withFormFields } from '#page/app/pages/check/formFields.ts';
+import { checkSubject } from '#tools/config-check/checkSubject.ts';
 import { checkFiles } from './reader/checkFiles.ts';
 
 const ID = 'reserved-concurrency';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { runScenario } from '../../src/analysis/run.ts';
-import { checkSubject } from '../../src/config-check/checkSubject.ts';
-import { findReplayKind } from '../../src/config-check/replayTexts.ts';
-import { REPLAY_VERDICTS } from '../../src/config-check/replayVerdicts.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { checkSubject } from '#tools/config-check/checkSubject.ts';
+import { findReplayKind } from '#tools/config-check/replayTexts.ts';
+import { REPLAY_VERDICTS } from '#tools/config-check/replayVerdicts.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { checkFiles } from './reader/checkFiles.ts';
 
 const ID = 'sidekiq-outlasts-grace';

@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readLog } from '../../src/log-parser/index.ts';
-import { expectReplayMatchesLog } from '../support/logReplay.ts';
-import { createLogFromRun } from '../support/recordedRun.ts';
+import { readLog } from '#tools/log-parser/index.ts';
+import { expectReplayMatchesLog } from '../../support/logReplay.ts';
+import { createLogFromRun } from '../../support/recordedRun.ts';
 
-const FOLDER = join(import.meta.dirname, '../cases/own');
+const FOLDER = join(import.meta.dirname, '../../cases/own');
 
 test.each(readdirSync(FOLDER).filter((name) => name.includes('.')))('%s replays exactly', (file) => {
   const reading = readLog(readFileSync(join(FOLDER, file)));

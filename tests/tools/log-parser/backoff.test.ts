@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { applyPolicy, describePolicy, getPolicy } from '../../src/log-parser/replay/settings/policy.ts';
-import { inferQueue } from '../../src/log-parser/replay/settings/settings.ts';
+import { applyPolicy, describePolicy, getPolicy } from '#tools/log-parser/replay/settings/policy.ts';
+import { inferQueue } from '#tools/log-parser/replay/settings/settings.ts';
 import { at, parse } from './parsedLog.ts';
 
 /** Each job always fails, and has these waits in seconds between its attempts. */

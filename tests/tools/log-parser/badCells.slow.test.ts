@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { readLog } from '../../src/log-parser/index.ts';
+import { readLog } from '#tools/log-parser/index.ts';
 
 const at = (seconds: number) => new Date(Date.UTC(2026, 11, 23, 10, 0, seconds, 250)).toISOString();
 

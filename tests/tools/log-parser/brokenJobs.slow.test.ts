@@ -1,9 +1,5 @@
 import { expect, test } from 'vitest';
-import {
-  computeAttemptStatistics,
-  type RecordedJob,
-  sampleJobOutcomes,
-} from '../../src/worlds/shared/model/recordedJobs.ts';
+import { computeAttemptStatistics, type RecordedJob, sampleJobOutcomes } from '#worlds/common/model/recordedJobs.ts';
 
 /** Jobs that fail `failures` times, and then succeed or are given up. */
 const jobs = (count: number, failures: number, isDone: boolean): readonly RecordedJob[] =>

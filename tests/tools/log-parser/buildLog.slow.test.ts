@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import type { ParsedAttempt } from '../../src/log-parser/formats/parsedAttempt.ts';
-import { buildJobs } from '../../src/log-parser/jobs/jobs.ts';
-import { buildLog } from '../../src/log-parser/replay/history/buildLog.ts';
-import { isRunning } from '../../src/log-parser/replay/history/failedJobs.ts';
-import { toStartedJobs } from '../../src/log-parser/replay/history/startedJobs.ts';
-import { createScenarioFromLog } from '../../src/log-parser/replay/scenario.ts';
-import { inferSettings } from '../../src/log-parser/replay/settings/settings.ts';
-import { formatClockTime } from '../../src/log-parser/values/clock.ts';
+import type { ParsedAttempt } from '#tools/log-parser/formats/parsedAttempt.ts';
+import { buildJobs } from '#tools/log-parser/jobs/jobs.ts';
+import { buildLog } from '#tools/log-parser/replay/history/buildLog.ts';
+import { isRunning } from '#tools/log-parser/replay/history/failedJobs.ts';
+import { toStartedJobs } from '#tools/log-parser/replay/history/startedJobs.ts';
+import { createScenarioFromLog } from '#tools/log-parser/replay/scenario.ts';
+import { inferSettings } from '#tools/log-parser/replay/settings/settings.ts';
+import { formatClockTime } from '#tools/log-parser/values/clock.ts';
 import { parse } from './parsedLog.ts';
 
 const open = (index: number): ParsedAttempt => ({ job: `j${index}`, worker: 'w', startedMs: index * 1_000 + 7 });

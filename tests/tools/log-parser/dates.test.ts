@@ -5,7 +5,7 @@ import {
   detectDateOrder,
   getCalendarDate,
   parseTimestampMs,
-} from '../../src/log-parser/values/dates.ts';
+} from '#tools/log-parser/values/dates.ts';
 
 const EVENING = Date.parse('2026-12-23T22:43:05.120Z');
 

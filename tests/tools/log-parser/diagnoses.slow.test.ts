@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { findFixes, toBaseRun } from '../../src/analysis/fixes/findFixes.ts';
-import { describeLogMismatch, findHiddenSlowJob } from '../../src/analysis/fixes/simulatedLog.ts';
-import { getHarms, summarizeRun } from '../../src/analysis/fixes/summary.ts';
-import { findSuspects } from '../../src/analysis/fixes/suspects.ts';
-import { createScenarioFromLog, importLog } from '../../src/log-parser/index.ts';
-import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import { findFixes, toBaseRun } from '#runs/analysis/fixes/findFixes.ts';
+import { describeLogMismatch, findHiddenSlowJob } from '#runs/analysis/fixes/simulatedLog.ts';
+import { getHarms, summarizeRun } from '#runs/analysis/fixes/summary.ts';
+import { findSuspects } from '#runs/analysis/fixes/suspects.ts';
+import { createScenarioFromLog, importLog } from '#tools/log-parser/index.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { at } from './parsedLog.ts';
 
 /* From a log to its diagnosis. The files in `diagnoses/` were written in the shapes of logs that people have posted. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseDurationMs } from '../../src/log-parser/values/durations.ts';
+import { parseDurationMs } from '#tools/log-parser/values/durations.ts';
 
 test.each([
   { text: '00:00:01.5', ms: 1_500 },

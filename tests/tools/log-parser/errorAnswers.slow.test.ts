@@ -1,19 +1,19 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { explain } from '../../src/analysis/explain.ts';
-import { findFixes, toBaseRun } from '../../src/analysis/fixes/findFixes.ts';
-import { listLogTexts } from '../../src/analysis/fixes/logFindings.ts';
-import { summarizeRun } from '../../src/analysis/fixes/summary.ts';
-import { createScenarioFromLog, importLog } from '../../src/log-parser/index.ts';
-import type { WhySubject } from '../../src/narration/why.ts';
-import { getErrorGroups } from '../../src/simulation/log-evidence/errorGroup.ts';
-import { readLink } from '../../src/simulation/scenarios/link.ts';
-import { linkTo } from '../../src/simulation/scenarios/linkPacking.ts';
-import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { runCli } from '../support/runCli.ts';
+import type { WhySubject } from '#engine/narration/why.ts';
+import { getErrorGroups } from '#engine/simulation/log-evidence/errorGroup.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { linkTo } from '#engine/simulation/scenarios/linkPacking.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { explain } from '#runs/analysis/explain.ts';
+import { findFixes, toBaseRun } from '#runs/analysis/fixes/findFixes.ts';
+import { listLogTexts } from '#runs/analysis/fixes/logFindings.ts';
+import { summarizeRun } from '#runs/analysis/fixes/summary.ts';
+import { createScenarioFromLog, importLog } from '#tools/log-parser/index.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { runCli } from '../../support/runCli.ts';
 import { createAttemptsCsv } from './parsedLog.ts';
 
 const world = getWorld('work-queue')!;
@@ -89,7 +89,7 @@ test('a link has each group’s class and counts, and its text only on request',
   expect(getErrorGroups(share(log))).toEqual([counts]);
 
   const print = async (...args: string[]) => (await runCli(args)).stdout.trim();
-  const file = 'tests/log-parser/diagnoses/same-bug-every-retry.log';
+  const file = 'tests/tools/log-parser/diagnoses/same-bug-every-retry.log';
   expect(await print('open', await print('link', file))).not.toContain('NameError');
   expect(await print('tell', file, '--short')).toMatch(/^.*NameError/);
 });

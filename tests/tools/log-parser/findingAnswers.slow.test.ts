@@ -1,18 +1,18 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { explain } from '../../src/analysis/explain.ts';
-import { findFixes, toBaseRun } from '../../src/analysis/fixes/findFixes.ts';
-import { summarizeRun } from '../../src/analysis/fixes/summary.ts';
-import { runScenario } from '../../src/analysis/run.ts';
-import { listFindings } from '../../src/cli/logOverview.ts';
-import { createScenarioFromLog, importLog } from '../../src/log-parser/index.ts';
-import { readLink } from '../../src/simulation/scenarios/link.ts';
-import { linkTo } from '../../src/simulation/scenarios/linkPacking.ts';
-import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { RECORDED_REASON } from '../../src/worlds/work-queue/model/protocol/asRecorded.ts';
-import { runCli } from '../support/runCli.ts';
+import { listFindings } from '#cli/logOverview.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { linkTo } from '#engine/simulation/scenarios/linkPacking.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import { explain } from '#runs/analysis/explain.ts';
+import { findFixes, toBaseRun } from '#runs/analysis/fixes/findFixes.ts';
+import { summarizeRun } from '#runs/analysis/fixes/summary.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { createScenarioFromLog, importLog } from '#tools/log-parser/index.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { RECORDED_REASON } from '#worlds/work-queue/model/protocol/asRecorded.ts';
+import { runCli } from '../../support/runCli.ts';
 
 const world = getWorld('work-queue')!;
 
@@ -81,7 +81,7 @@ test.each(['no-end-idle.csv', 'no-end-backlog.csv'])('an assumed crash gets no a
 });
 
 test('the command line’s links have a class’s name and error only on request', async () => {
-  const log = 'tests/log-parser/diagnoses/one-class-fails.log';
+  const log = 'tests/tools/log-parser/diagnoses/one-class-fails.log';
   const print = async (...args: string[]) => (await runCli(args)).stdout.trim();
   const opened = await print('open', await print('link', log));
   expect(opened).toContain('classNeverSucceeds');

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { importLog } from '../../src/log-parser/index.ts';
-import { describeFinding } from '../../src/simulation/log-evidence/describeFinding.ts';
+import { describeFinding } from '#engine/simulation/log-evidence/describeFinding.ts';
+import { importLog } from '#tools/log-parser/index.ts';
 
 function read(lines: readonly string[]) {
   const result = importLog(lines.join('\n'));

@@ -2,10 +2,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { columnRoleLabels, createScenarioFromLog, inferSettings, readLog } from '../../src/log-parser/index.ts';
-import { findExcerpt } from '../../src/log-parser/replay/worstHour.ts';
-import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import { columnRoleLabels, createScenarioFromLog, inferSettings, readLog } from '#tools/log-parser/index.ts';
+import { findExcerpt } from '#tools/log-parser/replay/worstHour.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
 /** A parsed log must give a valid scenario; a failure must be one short line. Returns whether the file parsed. */
 function expectValidResult(file: string | Uint8Array, choices = {}): boolean {
@@ -20,7 +20,7 @@ function expectValidResult(file: string | Uint8Array, choices = {}): boolean {
   return true;
 }
 
-const FOLDER = join(import.meta.dirname, '../cases/own');
+const FOLDER = join(import.meta.dirname, '../../cases/own');
 const FILES = readdirSync(FOLDER)
   .filter((name) => name.includes('.'))
   .map((name) => readFileSync(join(FOLDER, name)).subarray(0, 6_000));

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { isLog } from '../../src/log-parser/file/isLog.ts';
+import { isLog } from '#tools/log-parser/file/isLog.ts';
 
 const bytesOf = (text: string) => new TextEncoder().encode(text);
-const sample = (name: string) => readFileSync(join(import.meta.dirname, '../cases/own', name));
+const sample = (name: string) => readFileSync(join(import.meta.dirname, '../../cases/own', name));
 
 test.each(['bullmq-2-workers.csv', 'celery-worker.log', 'rabbitmq-excel-german.csv', 'csharp-naive.jsonl'])(
   'detects %s as a log by its content',

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readLog } from '../../src/log-parser/readLog.ts';
-import { listUndoneJobs } from '../../src/log-parser/replay/history/failedJobs.ts';
-import { createOverview } from '../../src/log-parser/replay/overview.ts';
-import { findExcerpt } from '../../src/log-parser/replay/worstHour.ts';
-import { expectReplayMatchesLog } from '../support/logReplay.ts';
+import { readLog } from '#tools/log-parser/readLog.ts';
+import { listUndoneJobs } from '#tools/log-parser/replay/history/failedJobs.ts';
+import { createOverview } from '#tools/log-parser/replay/overview.ts';
+import { findExcerpt } from '#tools/log-parser/replay/worstHour.ts';
+import { expectReplayMatchesLog } from '../../support/logReplay.ts';
 
 /* The files in `logs/` were written for this project, in the shapes of logs that people have posted. */
 

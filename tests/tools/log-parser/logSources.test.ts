@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { logSources } from '../../src/log-parser/file/logSources.ts';
-import { readLog } from '../../src/log-parser/index.ts';
+import { logSources } from '#tools/log-parser/file/logSources.ts';
+import { readLog } from '#tools/log-parser/index.ts';
 
 /** Sample output of each system's export recipe, and the expected attempts. */
 const OUTPUTS: { readonly [system: string]: readonly [output: string, attempts: readonly string[]] } = {

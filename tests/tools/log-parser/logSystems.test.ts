@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { readLog } from '../../src/log-parser/readLog.ts';
+import { readLog } from '#tools/log-parser/readLog.ts';
 
 const A = 'aaaaaaaa-1111-4222-8333-444455556666';
 const B = 'bbbbbbbb-1111-4222-8333-444455556666';

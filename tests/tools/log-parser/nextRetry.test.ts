@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { listUndoneJobs } from '../../src/log-parser/replay/history/failedJobs.ts';
-import { inferQueue } from '../../src/log-parser/replay/settings/settings.ts';
+import { listUndoneJobs } from '#tools/log-parser/replay/history/failedJobs.ts';
+import { inferQueue } from '#tools/log-parser/replay/settings/settings.ts';
 import { at, parse, START_MS, toJsonLines } from './parsedLog.ts';
 
 /* Each log has one job, whose only attempt fails. */

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readLog } from '../../src/log-parser/readLog.ts';
-import { describeLogReport } from '../../src/log-parser/report/describeReport.ts';
+import { readLog } from '#tools/log-parser/readLog.ts';
+import { describeLogReport } from '#tools/log-parser/report/describeReport.ts';
 import { at, parse, toJsonLines } from './parsedLog.ts';
 
-const readSample = (name: string) => readFileSync(join(import.meta.dirname, '../cases/own', name), 'utf8');
+const readSample = (name: string) => readFileSync(join(import.meta.dirname, '../../cases/own', name), 'utf8');
 
 test('names the system whose lines it leaves out, in the short report too', () => {
   const [celery, sidekiq] = [readSample('celery-worker.log'), readSample('sidekiq.log')];

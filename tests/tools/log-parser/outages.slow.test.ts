@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { createScenarioFromLog, inferSettings } from '../../src/log-parser/index.ts';
-import { createLogFromRun } from '../support/recordedRun.ts';
+import { createScenarioFromLog, inferSettings } from '#tools/log-parser/index.ts';
+import { createLogFromRun } from '../../support/recordedRun.ts';
 
 const BUSY = { workers: 4, arrivalRatePerSecond: 5, processingMs: 400, linkMs: 5, storeLinkMs: 0 };
 const set = (atMs: number, value: number) => ({ atMs, do: 'set', parameter: 'failureProbability', value });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { importLog } from '../../src/log-parser/importLog.ts';
+import { importLog } from '#tools/log-parser/importLog.ts';
 
 /** An old Sidekiq's log with one attempt a job. An attempt is the warnings after its failure, or `done`. */
 function getOverview(attempts: readonly (readonly string[] | 'done')[]) {

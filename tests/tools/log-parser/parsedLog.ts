@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { type ParsedLog, readLog } from '../../src/log-parser/readLog.ts';
+import { type ParsedLog, readLog } from '#tools/log-parser/readLog.ts';
 
 export const START_MS = Date.UTC(2026, 2, 9, 10, 15);
 export const at = (ms: number): string => new Date(START_MS + ms).toISOString();

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fitPoisonModel, type JobOutcome } from '../../src/simulation/log-evidence/poisonModel.ts';
+import { fitPoisonModel, type JobOutcome } from '#engine/simulation/log-evidence/poisonModel.ts';
 
 const jobs = (count: number, failures: number, isDone: boolean): readonly JobOutcome[] =>
   Array(count).fill({ failures, isDone });

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { readLog } from '../../src/log-parser/index.ts';
+import { readLog } from '#tools/log-parser/index.ts';
 
-const FOLDER = join(import.meta.dirname, '../cases/own');
+const FOLDER = join(import.meta.dirname, '../../cases/own');
 const readFixture = (file: string) => readFileSync(join(FOLDER, file));
 
 function parseOrThrow(file: string | Uint8Array, choices = {}) {

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { unsimulatedFailures } from '../../src/failures/unsimulated/index.ts';
-import { type ImportedLog, importLog } from '../../src/log-parser/importLog.ts';
-import { describeScope, needsReport } from '../../src/log-parser/replayScope.ts';
-import { describeLogReport } from '../../src/log-parser/report/describeReport.ts';
-import { PAGE_IDS } from '../../src/log-parser/report/knownErrors.ts';
-import type { LogReport } from '../../src/log-parser/report/logReport.ts';
-import { groupByTemplate } from '../../src/log-parser/values/messageTemplates.ts';
-import { failureNames } from '../../src/worlds/registry/failureNames.prepared.ts';
+import { unsimulatedFailures } from '#engine/failures/unsimulated/index.ts';
+import { type ImportedLog, importLog } from '#tools/log-parser/importLog.ts';
+import { describeScope, needsReport } from '#tools/log-parser/replayScope.ts';
+import { describeLogReport } from '#tools/log-parser/report/describeReport.ts';
+import { PAGE_IDS } from '#tools/log-parser/report/knownErrors.ts';
+import type { LogReport } from '#tools/log-parser/report/logReport.ts';
+import { groupByTemplate } from '#tools/log-parser/values/messageTemplates.ts';
+import { failureNames } from '#worlds/registry/failureNames.prepared.ts';
 
 const read = (...lines: readonly string[]): LogReport => importLog(lines.join('\n')).report!;
 const listFates = ({ fates }: Pick<LogReport, 'fates'>) =>

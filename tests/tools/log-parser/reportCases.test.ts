@@ -1,19 +1,19 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { startRun } from '../../src/analysis/run.ts';
-import { type ImportedLog, importLog } from '../../src/log-parser/importLog.ts';
-import { describeLogReport } from '../../src/log-parser/report/describeReport.ts';
-import { PAGE_IDS } from '../../src/log-parser/report/knownErrors.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { noJobLost } from '../../src/worlds/work-queue/model/invariants/noJobLost.ts';
-import { expectReplayMatchesReport, toCheckedScenario } from '../support/logReplay.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { type ImportedLog, importLog } from '#tools/log-parser/importLog.ts';
+import { describeLogReport } from '#tools/log-parser/report/describeReport.ts';
+import { PAGE_IDS } from '#tools/log-parser/report/knownErrors.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { noJobLost } from '#worlds/work-queue/model/invariants/noJobLost.ts';
+import { expectReplayMatchesReport, toCheckedScenario } from '../../support/logReplay.ts';
 
 /*
  * `celery-real.log` and `sidekiq-real.log` come from our own workers on Celery 5.6.3 and Sidekiq 6.4.1. The other logs
  * are rebuilt from public files, or written from the frameworks' source. The expected values are model-labelled.
  */
 
-const FOLDER = 'tests/log-parser/reports';
+const FOLDER = 'tests/tools/log-parser/reports';
 const readText = (name: string) => readFileSync(`${FOLDER}/${name}`, 'utf8');
 
 function read(text: string): ImportedLog {

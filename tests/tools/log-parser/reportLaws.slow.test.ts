@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { importLog } from '../../src/log-parser/importLog.ts';
-import { FATES, type JobCounts, type LogReport } from '../../src/log-parser/report/logReport.ts';
-import { expectReplayMatchesReport } from '../support/logReplay.ts';
+import { importLog } from '#tools/log-parser/importLog.ts';
+import { FATES, type JobCounts, type LogReport } from '#tools/log-parser/report/logReport.ts';
+import { expectReplayMatchesReport } from '../../support/logReplay.ts';
 import { COLLECTORS } from './writers/collectors.ts';
 import { canTellRunning, canTellWorkers, histories, NOISE, writeLog } from './writers/histories.ts';
 import { WRITERS } from './writers/index.ts';

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { readLog } from '../../src/log-parser/index.ts';
+import { readLog } from '#tools/log-parser/index.ts';
 
-const CSV = readFileSync(join(import.meta.dirname, '../cases/own/bullmq-2-workers.csv'), 'utf8')
+const CSV = readFileSync(join(import.meta.dirname, '../../cases/own/bullmq-2-workers.csv'), 'utf8')
   .split('\n')
   .slice(0, 30)
   .join('\n')

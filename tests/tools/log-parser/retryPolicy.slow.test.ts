@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { inferQueue } from '../../src/log-parser/replay/settings/settings.ts';
-import { createLogFromRun } from '../support/recordedRun.ts';
+import { inferQueue } from '#tools/log-parser/replay/settings/settings.ts';
+import { createLogFromRun } from '../../support/recordedRun.ts';
 import { at, parse, toJsonLines } from './parsedLog.ts';
 
 type Batch = {

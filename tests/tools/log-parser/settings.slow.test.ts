@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { inferSettings, readLog } from '../../src/log-parser/index.ts';
-import { createLogFromRun } from '../support/recordedRun.ts';
+import { inferSettings, readLog } from '#tools/log-parser/index.ts';
+import { createLogFromRun } from '../../support/recordedRun.ts';
 
 /** Three workers that are mostly busy. */
 const BUSY = {

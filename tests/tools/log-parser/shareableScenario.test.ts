@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { type ImportedLog, importLog } from '../../src/log-parser/importLog.ts';
-import { createScenarioFromLog } from '../../src/log-parser/replay/scenario.ts';
-import { toShareableScenario } from '../../src/log-parser/replay/shareableScenario.ts';
+import { type ImportedLog, importLog } from '#tools/log-parser/importLog.ts';
+import { createScenarioFromLog } from '#tools/log-parser/replay/scenario.ts';
+import { toShareableScenario } from '#tools/log-parser/replay/shareableScenario.ts';
 
-const log = importLog(readFileSync('tests/log-parser/diagnoses/one-class-fails.log')) as ImportedLog;
+const log = importLog(readFileSync('tests/tools/log-parser/diagnoses/one-class-fails.log')) as ImportedLog;
 const scenario = createScenarioFromLog(log.played, log.settings, { keepNames: true });
 
 test('a shared replay has the log’s ids, classes and errors only on request', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { checkSize } from '../../src/log-parser/file/sizeLimits.ts';
-import { readLog } from '../../src/log-parser/readLog.ts';
+import { checkSize } from '#tools/log-parser/file/sizeLimits.ts';
+import { readLog } from '#tools/log-parser/readLog.ts';
 
 const JOB = '{"id":1,"start":1773051300,"end":1773051301}';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { parseTable } from '../../src/log-parser/formats/table/table.ts';
-import { importLog } from '../../src/log-parser/importLog.ts';
-import { readLog } from '../../src/log-parser/readLog.ts';
+import { parseTable } from '#tools/log-parser/formats/table/table.ts';
+import { importLog } from '#tools/log-parser/importLog.ts';
+import { readLog } from '#tools/log-parser/readLog.ts';
 
 test('quoted cells keep their separators, quotes and line breaks, and rows keep their lines', () => {
   const text = 'job_id,error,started_at\r\na,"x, ""y""\r\nz",10:00:00\r\n\r\nb,5" disk,10:00:01,\rc,"",10:00:02';

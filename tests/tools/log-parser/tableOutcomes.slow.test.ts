@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { describeReport } from '../../src/log-parser/formats/importReport.ts';
+import { describeReport } from '#tools/log-parser/formats/importReport.ts';
 import { at, listJobs, parse, toJsonLines } from './parsedLog.ts';
 
 const end = (job: number, fields: object) => ({

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type ParsedLog, readLog } from '../../src/log-parser/readLog.ts';
+import { type ParsedLog, readLog } from '#tools/log-parser/readLog.ts';
 
 function read(lines: readonly string[]): ParsedLog {
   const result = readLog(lines.join('\n'));

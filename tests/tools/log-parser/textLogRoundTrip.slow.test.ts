@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { readLog } from '../../src/log-parser/readLog.ts';
+import { readLog } from '#tools/log-parser/readLog.ts';
 import { COLLECTORS } from './writers/collectors.ts';
 import { canTellRunning, canTellWorkers, histories, NOISE, writeLog } from './writers/histories.ts';
 import { WRITERS } from './writers/index.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readLog } from '../../src/log-parser/readLog.ts';
+import { readLog } from '#tools/log-parser/readLog.ts';
 
 const at = (seconds: number) => `2026-11-03T09:00:${String(seconds).padStart(2, '0')}Z`;
 const ATTEMPTS = [

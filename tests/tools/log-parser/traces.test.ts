@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readLog } from '../../src/log-parser/index.ts';
+import { readLog } from '#tools/log-parser/index.ts';
 
 type SpanSpec = {
   id: string;

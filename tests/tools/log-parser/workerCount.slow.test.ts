@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { expectReplayMatchesLog } from '../support/logReplay.ts';
+import { expectReplayMatchesLog } from '../../support/logReplay.ts';
 import { at, parse } from './parsedLog.ts';
 
 /** Without `endMs`, the log has no end for it. */

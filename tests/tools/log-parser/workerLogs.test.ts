@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { readLog } from '../../src/log-parser/index.ts';
-import { parseEventType } from '../../src/log-parser/values/eventTypes.ts';
+import { readLog } from '#tools/log-parser/index.ts';
+import { parseEventType } from '#tools/log-parser/values/eventTypes.ts';
 
 function parseAttempts(lines: readonly string[]) {
   const reading = readLog(lines.join('\n'));

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { createScenarioFromLog, inferSettings, type QueueLog } from '../../src/log-parser/index.ts';
-import { countLoggedFailures, findExcerpt } from '../../src/log-parser/replay/worstHour.ts';
-import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import { createScenarioFromLog, inferSettings, type QueueLog } from '#tools/log-parser/index.ts';
+import { countLoggedFailures, findExcerpt } from '#tools/log-parser/replay/worstHour.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
 const MINUTE = 60_000;
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { runScenario } from '../../src/analysis/run.ts';
-import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
-import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 const THREE_HOURS_MS = 3 * 3_600_000;
 const open = (overrides: object) => {

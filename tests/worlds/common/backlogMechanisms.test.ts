@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { explain } from '../../../src/analysis/explain.ts';
-import { formatAnswer } from '../../../src/narration/why.ts';
-import { getWorld } from '../../../src/worlds/registry/worlds.ts';
+import { formatAnswer } from '#engine/narration/why.ts';
+import { explain } from '#runs/analysis/explain.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { openFirstSide } from '../../support/openLink.ts';
 
 function askAboutBacklog(link: string, untilMs: number): string {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { WorldView } from '../../../src/simulation/kernel/types.ts';
-import { doneJobs } from '../../../src/worlds/shared/model/doneJobs.ts';
-import type { JobsWorld } from '../../../src/worlds/shared/model/world.ts';
+import type { WorldView } from '#engine/simulation/kernel/types.ts';
+import { doneJobs } from '#worlds/common/model/doneJobs.ts';
+import type { JobsWorld } from '#worlds/common/model/world.ts';
 
 test('a job that is done says how many times it was done, and how many duplicates were ignored', () => {
   const recent = [

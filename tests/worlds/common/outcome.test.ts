@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { WorldView } from '../../../src/simulation/kernel/types.ts';
+import type { WorldView } from '#engine/simulation/kernel/types.ts';
 import {
   CREATED_JOBS,
   DUPLICATED_JOBS,
@@ -7,8 +7,8 @@ import {
   jobsOf,
   leftoversOf,
   lostJobsOf,
-} from '../../../src/worlds/shared/picture/leftovers.ts';
-import { getLeaderlessMs, listUnfinishedIds, withRareHarms } from '../../../src/worlds/shared/picture/outcome.ts';
+} from '#worlds/common/picture/leftovers.ts';
+import { getLeaderlessMs, listUnfinishedIds, withRareHarms } from '#worlds/common/picture/outcome.ts';
 import { DONE, LATE, LOST } from '../../support/playground/sampleOutcomes.ts';
 
 it.each([

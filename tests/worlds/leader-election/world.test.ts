@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { createAddress } from '../../../src/simulation/kernel/addresses.ts';
-import { TRUE_RATE_PPM } from '../../../src/simulation/kernel/processClock.ts';
-import { getDefaultParameters } from '../../../src/simulation/scenarios/parameters.ts';
-import { toKernelScript } from '../../../src/simulation/scenarios/scenario.ts';
-import type { Params } from '../../../src/worlds/leader-election/model/parameters.ts';
-import { generateLeaderElectionFaults } from '../../../src/worlds/leader-election/model/randomFaults.ts';
-import { resolveLeaderElectionRole } from '../../../src/worlds/leader-election/model/roles.ts';
-import type { Entry, View } from '../../../src/worlds/leader-election/model/types.ts';
-import { world as leaderElection } from '../../../src/worlds/leader-election/world.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import { TRUE_RATE_PPM } from '#engine/simulation/kernel/processClock.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import { toKernelScript } from '#engine/simulation/scenarios/scenario.ts';
+import type { Params } from '#worlds/leader-election/model/parameters.ts';
+import { generateLeaderElectionFaults } from '#worlds/leader-election/model/randomFaults.ts';
+import { resolveLeaderElectionRole } from '#worlds/leader-election/model/roles.ts';
+import type { Entry, View } from '#worlds/leader-election/model/types.ts';
+import { world as leaderElection } from '#worlds/leader-election/world.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { ElectionRun } from '../../support/electionRun.ts';
 
 describe('commands', () => {

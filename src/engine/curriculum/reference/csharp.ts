@@ -29,7 +29,7 @@ export const csharpInterfaces: readonly CSharpInterface[] = [
     here: 'Your rule gets only what it needs to know about a job. Ours also says how much work the job is, and whether it is a poison message.',
     csharp: 'on-result/Program.cs',
     types: ['WorkItem', 'ImageWorkItem'],
-    file: 'worlds/shared/model/workItem.ts',
+    file: 'worlds/common/model/workItem.ts',
     preset: 'naive',
     exercises: ['on-result'],
   },

@@ -1,9 +1,9 @@
 import { max } from 'd3-array';
 import { type ScaleLinear, scaleLinear } from 'd3-scale';
 import { line } from 'd3-shape';
+import { clamp, round1 } from '#common/utils/math.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import type { MetricUnit, Series } from '../../simulation/metrics/metric.ts';
-import { clamp, round1 } from '../../utils/math.ts';
 
 /** A chart line as SVG path data, in pixels. `baseline` is the same series in the counterpart run, if there is one. */
 type ChartLine = {

@@ -1,4 +1,4 @@
-import { sum } from '../../utils/math.ts';
+import { sum } from '#common/utils/math.ts';
 
 /** A position in pixels from the scene's top left corner. */
 export type Point = { readonly x: number; readonly y: number };

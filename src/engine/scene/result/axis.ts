@@ -1,6 +1,6 @@
 import { tickStep } from 'd3-array';
 import type { ScaleLinear } from 'd3-scale';
-import { formatDuration } from '../../format/duration.ts';
+import { formatDuration } from '#common/format/duration.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import type { Box } from '../parts/box.ts';
 import type { ResultFact } from './fact.ts';

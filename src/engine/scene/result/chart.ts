@@ -1,9 +1,9 @@
 import { group, max, min, rollup } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
-import { formatDuration } from '../../format/duration.ts';
+import { formatDuration } from '#common/format/duration.ts';
+import { sum } from '#common/utils/math.ts';
 import { msToMicros } from '../../simulation/kernel/time.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
-import { sum } from '../../utils/math.ts';
 import type { Box, Point } from '../parts/box.ts';
 import {
   AXIS_HEIGHT,

@@ -1,4 +1,4 @@
-import { capitalize, joinLabel } from '../../utils/text.ts';
+import { capitalize, joinLabel } from '#common/utils/text.ts';
 import { getCentre, type Size } from '../parts/box.ts';
 import { fitText } from '../parts/text.ts';
 import type { Mark } from '../scene.ts';

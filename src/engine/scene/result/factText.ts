@@ -1,5 +1,5 @@
-import { formatCounted } from '../../format/format.ts';
-import { formatList } from '../../utils/text.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { formatList } from '#common/utils/text.ts';
 
 export const MAX_NAMED = 3;
 

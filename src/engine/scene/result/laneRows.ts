@@ -1,8 +1,8 @@
 import { group, max, min } from 'd3-array';
+import { uncapitalize } from '#common/utils/text.ts';
 import { compareAddresses, parseAddress } from '../../simulation/kernel/addresses.ts';
 import { msToMicros } from '../../simulation/kernel/time.ts';
 import type { Address, Micros } from '../../simulation/kernel/types.ts';
-import { uncapitalize } from '../../utils/text.ts';
 import { type AxisRange, getPlayingPeriod, getRoundedPeriod } from './axis.ts';
 import type { Evidence } from './evidence.ts';
 import type { ResultFact, WorldFacts } from './fact.ts';

@@ -1,7 +1,7 @@
 import { max, sum } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
-import { formatCounted } from '../../format/format.ts';
-import { clamp } from '../../utils/math.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { clamp } from '#common/utils/math.ts';
 import type { Box } from '../parts/box.ts';
 import { fitText } from '../parts/text.ts';
 import { AXIS_HEIGHT, type AxisRange, describeTime, drawAxis, drawBands, type Scale } from './axis.ts';

@@ -1,7 +1,7 @@
-import { formatDuration } from '../../format/duration.ts';
-import { formatCounted } from '../../format/format.ts';
-import { clamp, sumBy } from '../../utils/math.ts';
-import { capitalize, formatList } from '../../utils/text.ts';
+import { formatDuration } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { clamp, sumBy } from '#common/utils/math.ts';
+import { capitalize, formatList } from '#common/utils/text.ts';
 import { getTextColour } from '../painter.ts';
 import { type Box, centredBox, inflate, type Point } from '../parts/box.ts';
 import { fitText, splitWords } from '../parts/text.ts';

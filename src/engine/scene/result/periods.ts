@@ -1,4 +1,4 @@
-import { formatMs } from '../../format/duration.ts';
+import { formatMs } from '#common/format/duration.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import type { ResultFact } from './fact.ts';
 

@@ -1,4 +1,4 @@
-import { round1 } from '../../utils/math.ts';
+import { round1 } from '#common/utils/math.ts';
 import { getHighlightStyles } from '../highlightStyle.ts';
 import { getTextColour } from '../painter.ts';
 import { type Box, contains, overlap, type Point, type Size } from '../parts/box.ts';

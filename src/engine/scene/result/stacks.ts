@@ -1,6 +1,6 @@
 import { max, min, range } from 'd3-array';
-import { clamp } from '../../utils/math.ts';
-import { formatList } from '../../utils/text.ts';
+import { clamp } from '#common/utils/math.ts';
+import { formatList } from '#common/utils/text.ts';
 import type { ResultFact } from './fact.ts';
 import { MAX_NAMED } from './factText.ts';
 import type { FactSelection } from './selection.ts';

@@ -1,5 +1,5 @@
-import { formatCounted } from '../../format/format.ts';
-import { clamp } from '../../utils/math.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { clamp } from '#common/utils/math.ts';
 import { CARD, type Painter } from '../painter.ts';
 import type { Box } from '../parts/box.ts';
 import type { JobAppearance } from '../scene.ts';

@@ -1,4 +1,4 @@
-import { clamp, round1 } from '../../utils/math.ts';
+import { clamp, round1 } from '#common/utils/math.ts';
 import type { Painter } from '../painter.ts';
 import { type Box, centredBox, getCentre, inflate, type Point } from '../parts/box.ts';
 import type { Tone } from '../scene.ts';

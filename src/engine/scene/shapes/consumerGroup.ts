@@ -1,4 +1,4 @@
-import { clamp } from '../../utils/math.ts';
+import { clamp } from '#common/utils/math.ts';
 import { CARD, type GaugeSpan, type Painter } from '../painter.ts';
 import { type Box, centredBox, getCentre, type Point } from '../parts/box.ts';
 import type { JobAppearance, Style, Tone } from '../scene.ts';

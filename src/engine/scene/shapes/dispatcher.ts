@@ -1,4 +1,4 @@
-import { round1 } from '../../utils/math.ts';
+import { round1 } from '#common/utils/math.ts';
 import { estimateTextWidth } from '../parts/text.ts';
 import type { Shape } from '../sceneDescription.ts';
 

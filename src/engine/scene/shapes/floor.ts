@@ -1,4 +1,4 @@
-import { round1 } from '../../utils/math.ts';
+import { round1 } from '#common/utils/math.ts';
 import { CARD, type Painter } from '../painter.ts';
 import { centredBox, type Point } from '../parts/box.ts';
 import { getLastPage } from '../parts/paging.ts';

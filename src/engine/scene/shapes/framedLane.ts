@@ -1,4 +1,4 @@
-import { formatCounted } from '../../format/format.ts';
+import { formatCounted } from '#common/format/format.ts';
 import { CARD, type Painter } from '../painter.ts';
 import { type Box, centredBox, getCentre, inflate } from '../parts/box.ts';
 import type { JobAppearance } from '../scene.ts';

@@ -1,4 +1,4 @@
-import { clamp, round1 } from '../../utils/math.ts';
+import { clamp, round1 } from '#common/utils/math.ts';
 import { getFillColour, getStrokeColour, type Painter } from '../painter.ts';
 import { type Box, centredBox, getCentre, type Point } from '../parts/box.ts';
 import { getTermHue } from '../parts/hue.ts';

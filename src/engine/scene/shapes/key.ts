@@ -1,4 +1,4 @@
-import { round1 } from '../../utils/math.ts';
+import { round1 } from '#common/utils/math.ts';
 import type { Painter } from '../painter.ts';
 import type { Point } from '../parts/box.ts';
 

@@ -1,5 +1,5 @@
-import { formatCounted } from '../../format/format.ts';
-import { clamp } from '../../utils/math.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { clamp } from '#common/utils/math.ts';
 import { OPAQUE } from '../masks.ts';
 import { CARD, type GaugeSpan, type Painter } from '../painter.ts';
 import { type Box, centredBox, getCentre } from '../parts/box.ts';

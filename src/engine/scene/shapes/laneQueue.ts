@@ -1,4 +1,4 @@
-import { clamp } from '../../utils/math.ts';
+import { clamp } from '#common/utils/math.ts';
 import { CARD, type GaugeSpan, type Painter } from '../painter.ts';
 import { type Box, centredBox, getCentre } from '../parts/box.ts';
 import type { JobAppearance, LegendEntry } from '../scene.ts';

@@ -1,4 +1,4 @@
-import { clamp, round1, sumBy } from '../../utils/math.ts';
+import { clamp, round1, sumBy } from '#common/utils/math.ts';
 import { CARD, type GaugeSpan, type Painter } from '../painter.ts';
 import { type Box, centredBox, getCentre, inflate, type Point } from '../parts/box.ts';
 import { roundedRectPath } from '../parts/roundedRect.ts';

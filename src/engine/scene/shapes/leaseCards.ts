@@ -1,4 +1,4 @@
-import { round1 } from '../../utils/math.ts';
+import { round1 } from '#common/utils/math.ts';
 import { sCurve } from '../edges.ts';
 import { type GaugeSpan, getSoftColour, getStrokeColour, type Painter } from '../painter.ts';
 import { type Box, getCentre, type Point } from '../parts/box.ts';

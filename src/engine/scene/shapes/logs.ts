@@ -1,4 +1,4 @@
-import { round1, sumBy } from '../../utils/math.ts';
+import { round1, sumBy } from '#common/utils/math.ts';
 import { getFillColour, getStrokeColour, type Painter } from '../painter.ts';
 import { type Box, getCentre, type Point } from '../parts/box.ts';
 import { getTermHue } from '../parts/hue.ts';

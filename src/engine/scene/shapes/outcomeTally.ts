@@ -1,4 +1,4 @@
-import { sumBy } from '../../utils/math.ts';
+import { sumBy } from '#common/utils/math.ts';
 import { centredBox, getCentre } from '../parts/box.ts';
 import type { Tone } from '../scene.ts';
 import type { Shape } from '../sceneDescription.ts';

@@ -1,4 +1,4 @@
-import { clamp, round1, sumBy } from '../../utils/math.ts';
+import { clamp, round1, sumBy } from '#common/utils/math.ts';
 import { CARD, MIN_FONT_PX, type Painter } from '../painter.ts';
 import { type Box, centredBox, type Point } from '../parts/box.ts';
 import type { JobAppearance, Tone } from '../scene.ts';

@@ -1,4 +1,4 @@
-import { clamp, round1 } from '../../utils/math.ts';
+import { clamp, round1 } from '#common/utils/math.ts';
 import { type GaugeSpan, getStrokeColour, MIN_HANDLE_PX, type Painter } from '../painter.ts';
 import { type Box, getCentre, inflate } from '../parts/box.ts';
 import { estimateNumberWidth } from '../parts/text.ts';

@@ -1,4 +1,4 @@
-import { round1 } from '../../utils/math.ts';
+import { round1 } from '#common/utils/math.ts';
 import { CARD, MIN_FONT_PX, type Painter } from '../painter.ts';
 import { type Box, getCentre } from '../parts/box.ts';
 import { selectShown } from '../parts/selectShown.ts';

@@ -1,4 +1,4 @@
-import { clamp } from '../../utils/math.ts';
+import { clamp } from '#common/utils/math.ts';
 import { CARD, type Painter } from '../painter.ts';
 import { type Box, getCentre, inflate } from '../parts/box.ts';
 import { selectShown } from '../parts/selectShown.ts';

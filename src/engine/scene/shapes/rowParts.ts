@@ -1,5 +1,5 @@
-import { round1 } from '../../utils/math.ts';
-import { withOrdinalSuffix } from '../../utils/text.ts';
+import { round1 } from '#common/utils/math.ts';
+import { withOrdinalSuffix } from '#common/utils/text.ts';
 import { CARD, getStrokeColour, MIN_FONT_PX, type Painter } from '../painter.ts';
 import { type Box, getCentre } from '../parts/box.ts';
 import { themedColour } from '../parts/hue.ts';

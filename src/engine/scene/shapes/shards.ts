@@ -1,4 +1,4 @@
-import { clamp, round1 } from '../../utils/math.ts';
+import { clamp, round1 } from '#common/utils/math.ts';
 import { CARD, type Painter } from '../painter.ts';
 import { type Box, centredBox } from '../parts/box.ts';
 import type { Shape } from '../sceneDescription.ts';

@@ -1,4 +1,4 @@
-import { clamp } from '../../utils/math.ts';
+import { clamp } from '#common/utils/math.ts';
 import { MIN_HANDLE_PX, type Painter } from '../painter.ts';
 import { type Box, inflate } from '../parts/box.ts';
 import { drawLabel, type Label, trimBox, trimTop } from './rowParts.ts';

@@ -1,6 +1,6 @@
-import { formatRunningSeconds } from '../../format/clock.ts';
-import { formatCounted } from '../../format/format.ts';
-import { clamp } from '../../utils/math.ts';
+import { formatRunningSeconds } from '#common/format/clock.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { clamp } from '#common/utils/math.ts';
 import { CARD, type Painter } from '../painter.ts';
 import { type Box, getCentre } from '../parts/box.ts';
 import { selectShown } from '../parts/selectShown.ts';

@@ -1,5 +1,5 @@
-import { formatRunningSeconds } from '../../format/clock.ts';
-import { round1 } from '../../utils/math.ts';
+import { formatRunningSeconds } from '#common/format/clock.ts';
+import { round1 } from '#common/utils/math.ts';
 import type { GaugeSpan, Painter } from '../painter.ts';
 import { type Box, centredBox, getCentre } from '../parts/box.ts';
 import type { Style } from '../scene.ts';

@@ -1,5 +1,5 @@
-import { formatCounted } from '../../format/format.ts';
-import { round1, sum } from '../../utils/math.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { round1, sum } from '#common/utils/math.ts';
 import { sCurve } from '../edges.ts';
 import { getStrokeColour, MIN_HANDLE_PX, type Painter } from '../painter.ts';
 import type { Box, Point } from '../parts/box.ts';

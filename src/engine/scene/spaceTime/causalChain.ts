@@ -1,4 +1,4 @@
-import { formatMs } from '../../format/duration.ts';
+import { formatMs } from '#common/format/duration.ts';
 import type { WhyStep } from '../../narration/why.ts';
 import type { Address, Micros } from '../../simulation/kernel/types.ts';
 import { type Box, centredBox, union } from '../parts/box.ts';

@@ -1,8 +1,8 @@
+import { clamp, sum } from '#common/utils/math.ts';
 import { compareAddresses, parseAddress } from '../../simulation/kernel/addresses.ts';
 import { findMainSide } from '../../simulation/kernel/partitionSides.ts';
 import type { Address, Micros } from '../../simulation/kernel/types.ts';
 import type { ProcessDescription } from '../../simulation/scenarios/types.ts';
-import { clamp, sum } from '../../utils/math.ts';
 import type { Sides } from '../partitionGroups.ts';
 import type { Point } from '../parts/box.ts';
 import { estimateTextWidth, fitText } from '../parts/text.ts';

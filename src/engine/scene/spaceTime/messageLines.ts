@@ -1,5 +1,5 @@
+import { sum } from '#common/utils/math.ts';
 import type { Address, Micros } from '../../simulation/kernel/types.ts';
-import { sum } from '../../utils/math.ts';
 import { getStrokeColour } from '../painter.ts';
 import { type Box, centredBox, overlap, type Point, type Size } from '../parts/box.ts';
 import { getItemHue } from '../parts/hue.ts';

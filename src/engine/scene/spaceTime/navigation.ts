@@ -1,5 +1,5 @@
+import { clamp } from '#common/utils/math.ts';
 import type { Address, Micros } from '../../simulation/kernel/types.ts';
-import { clamp } from '../../utils/math.ts';
 import { distance, type Point } from '../parts/box.ts';
 import type { LaneBand } from './bands.ts';
 import { createTimeScale, type LaneLayout, toDiagramPoint } from './lanes.ts';

@@ -1,6 +1,6 @@
 import { ticks as getTicks } from 'd3-array';
+import { clamp } from '#common/utils/math.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
-import { clamp } from '../../utils/math.ts';
 
 /** The visible time range. */
 export type TimeWindow = { readonly fromMicros: Micros; readonly toMicros: Micros };

@@ -1,4 +1,4 @@
-import { formatMs } from '../../format/duration.ts';
+import { formatMs } from '#common/format/duration.ts';
 
 /* What a log shows of a burst of failures, and what it leaves open. */
 

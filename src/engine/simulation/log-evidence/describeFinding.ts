@@ -1,5 +1,5 @@
-import { formatMs } from '../../format/duration.ts';
-import { formatCount, formatCounted } from '../../format/format.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatCount, formatCounted } from '#common/format/format.ts';
 import type { ClassFinding, LogFinding, QueueFinding, RepeatFinding, ShutdownFinding } from './finding.ts';
 
 export type FindingText = {

@@ -1,4 +1,4 @@
-import { formatCount, formatCounted } from '../../format/format.ts';
+import { formatCount, formatCounted } from '#common/format/format.ts';
 import { describeFinding, type FindingText, quote } from './describeFinding.ts';
 import type { ErrorGroup, RetryEvidence } from './errorGroup.ts';
 import type { LogFinding } from './finding.ts';

@@ -1,4 +1,4 @@
-import { parseDurationMs } from '../../format/parseDuration.ts';
+import { parseDurationMs } from '#common/format/parseDuration.ts';
 import type { Json, Parameters } from '../kernel/types.ts';
 import { getCommands, NO_PROCESS_CRASH } from './commands.ts';
 import { findParameter } from './parameters.ts';

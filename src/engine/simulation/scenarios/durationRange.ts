@@ -1,5 +1,5 @@
-import { formatExactMs, formatMs } from '../../format/duration.ts';
-import { parseDurationMs } from '../../format/parseDuration.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { parseDurationMs } from '#common/format/parseDuration.ts';
 import { describeValue } from './validation.ts';
 
 /* The wording of refused durations. Limits are never rounded, so that typing one is always accepted. */

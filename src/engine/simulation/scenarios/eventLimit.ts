@@ -1,5 +1,5 @@
-import { formatDuration } from '../../format/duration.ts';
-import { formatCount } from '../../format/format.ts';
+import { formatDuration } from '#common/format/duration.ts';
+import { formatCount } from '#common/format/format.ts';
 
 /*
  * Time and memory grow with a run's events, not with its simulated length: a day of slow jobs is cheap, and a day of

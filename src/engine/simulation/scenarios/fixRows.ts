@@ -1,4 +1,4 @@
-import { getFirstSentence } from '../../utils/text.ts';
+import { getFirstSentence } from '#common/utils/text.ts';
 import type { Command, Json, Parameters, ParamName, WorldTypes } from '../kernel/types.ts';
 import type { World } from './types.ts';
 

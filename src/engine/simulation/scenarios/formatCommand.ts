@@ -1,4 +1,4 @@
-import { formatExactMs } from '../../format/duration.ts';
+import { formatExactMs } from '#common/format/duration.ts';
 import { isKernelCommand } from '../kernel/kernelCommand.ts';
 import type { Command } from '../kernel/types.ts';
 import { getCommandLabel } from './commands.ts';

@@ -1,6 +1,6 @@
-import { formatExactMs } from '../../format/duration.ts';
-import { formatNumber, formatShare } from '../../format/format.ts';
-import { formatList } from '../../utils/text.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import { formatNumber, formatShare } from '#common/format/format.ts';
+import { formatList } from '#common/utils/text.ts';
 import type { Json } from '../kernel/types.ts';
 import type { ParameterDescription } from './types.ts';
 

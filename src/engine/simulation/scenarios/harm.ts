@@ -1,5 +1,5 @@
-import { formatMs } from '../../format/duration.ts';
-import { formatCount, formatCounted } from '../../format/format.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatCount, formatCounted } from '#common/format/format.ts';
 import type { Parameters } from '../kernel/types.ts';
 import type { Band } from '../metrics/metric.ts';
 import type { Scenario } from './types.ts';

@@ -1,4 +1,4 @@
-import { isObject } from '../../utils/values.ts';
+import { isObject } from '#common/utils/values.ts';
 import type { Json } from '../kernel/types.ts';
 
 export type JsonObject = { readonly [key: string]: Json };

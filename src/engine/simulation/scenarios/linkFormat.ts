@@ -1,4 +1,4 @@
-import { formatDuration } from '../../format/duration.ts';
+import { formatDuration } from '#common/format/duration.ts';
 import { isAddress } from './addresses.ts';
 import { type CardSubject, parseCardSubject } from './cardSubject.ts';
 import { type Catalogue, findPreset, findWorld, getPresetIds } from './catalogue.ts';

@@ -1,4 +1,4 @@
-import { capitalize, withArticle } from '../../utils/text.ts';
+import { capitalize, withArticle } from '#common/utils/text.ts';
 import { getGroupName } from '../kernel/addresses.ts';
 import { applyTerms, mapOutsideNames } from './terms.ts';
 import type { ProcessDescription, World } from './types.ts';

@@ -1,4 +1,4 @@
-import { parseDurationMs } from '../../format/parseDuration.ts';
+import { parseDurationMs } from '#common/format/parseDuration.ts';
 import type { Json } from '../kernel/types.ts';
 import { checkParameter, isDuration, refuseDurationText } from './parameters.ts';
 import type { Checked, ParameterDescription } from './types.ts';

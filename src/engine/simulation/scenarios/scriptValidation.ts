@@ -1,4 +1,4 @@
-import { withArticle } from '../../utils/text.ts';
+import { withArticle } from '#common/utils/text.ts';
 import { parseAddress } from '../kernel/addresses.ts';
 import { isKernelCommand, isPoolCommand } from '../kernel/kernelCommand.ts';
 import type { Fields, Json, Parameters } from '../kernel/types.ts';

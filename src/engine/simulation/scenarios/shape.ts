@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { isObject } from '../../utils/values.ts';
+import { isObject } from '#common/utils/values.ts';
 import type { Command, Json } from '../kernel/types.ts';
 import { DAY_MS } from './commands.ts';
 import { describeMs } from './durationRange.ts';

@@ -1,4 +1,4 @@
-import { capitalize, escapeRegExp, getArticle } from '../../utils/text.ts';
+import { capitalize, escapeRegExp, getArticle } from '#common/utils/text.ts';
 import type { Terms, World } from './types.ts';
 
 type HasTerms = Pick<World, 'terms'>;

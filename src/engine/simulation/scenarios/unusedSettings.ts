@@ -1,4 +1,4 @@
-import { formatList } from '../../utils/text.ts';
+import { formatList } from '#common/utils/text.ts';
 import { getSideScenario, SIDES } from './compare.ts';
 import type { Scenario, World } from './types.ts';
 

@@ -1,4 +1,4 @@
-import { capitalize, formatList } from '../../utils/text.ts';
+import { capitalize, formatList } from '#common/utils/text.ts';
 import type { Checked, Problem } from './types.ts';
 
 export const PROGRAM_RUN_MESSAGE =

@@ -1,4 +1,4 @@
-import { capitalize } from '../../utils/text.ts';
+import { capitalize } from '#common/utils/text.ts';
 import type { Checker } from '../invariants/checker.ts';
 import type { Metric } from '../metrics/metric.ts';
 import { getServiceTerms, withNames } from './nouns.ts';

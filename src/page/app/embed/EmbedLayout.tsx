@@ -1,4 +1,6 @@
 import { type CSSProperties, useCallback, useState } from 'react';
+import type { StageChoice } from '#engine/simulation/scenarios/linkFormat.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { FloatingCard } from '../../features/cards/FloatingCard.tsx';
 import { BreakControls } from '../../features/controls/Controls.tsx';
 import { Announcer } from '../../features/player/Announcer.tsx';
@@ -21,8 +23,6 @@ import { useToolReset } from '../../features/stage/tools/toolStore.ts';
 import { useToolInstruction } from '../../features/stage/tools/useToolInstruction.ts';
 import { Transport } from '../../features/timeline/index.ts';
 import { Why } from '../../features/why/lazyWhy.ts';
-import type { StageChoice } from '../../simulation/scenarios/linkFormat.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { createLink } from '../../state/links.ts';
 import { getShownView } from '../../state/offeredViews.ts';
 import { hasBegun } from '../../state/runProgress.ts';

@@ -1,6 +1,6 @@
 import type { MouseEvent } from 'react';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
 import { useSession, useSessionStore } from '../../features/session/useSession.ts';
-import { microsToMs } from '../../simulation/kernel/time.ts';
 import { getCurrentTitle } from '../../state/catalogues.ts';
 import { createLink } from '../../state/links.ts';
 import { getCardKeys } from '../../state/sidePanel/cardKeys.ts';

@@ -1,5 +1,5 @@
+import type { LinkView } from '#engine/simulation/scenarios/linkFormat.ts';
 import { useStoryHref } from '../../features/session/useStoryHref.ts';
-import type { LinkView } from '../../simulation/scenarios/linkFormat.ts';
 import { LinkButton } from '../../ui/index.ts';
 
 /** Opens the story of an embedded playground on the full page. */

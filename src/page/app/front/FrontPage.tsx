@@ -1,8 +1,8 @@
+import { TOUR_OF_WORLD } from '#worlds/registry/tours.ts';
+import { workshops } from '#worlds/registry/workshops/workshops.prepared.ts';
 import { to } from '../../state/route.ts';
 import { listStoredKeys, useStored } from '../../state/storage.ts';
 import { ChevronRightIcon, cx, LinkButton, lazyComponent } from '../../ui/index.ts';
-import { TOUR_OF_WORLD } from '../../worlds/registry/tours.ts';
-import { workshops } from '../../worlds/registry/workshops/workshops.prepared.ts';
 import { MoreLink } from '../MoreLink.tsx';
 import page from '../pages/page.module.css';
 import { useScrollToSection } from '../pages/useScrollToSection.ts';

@@ -1,4 +1,5 @@
 import { type RefObject, useEffect, useRef, useState } from 'react';
+import { capitalize } from '#common/utils/text.ts';
 import { getWorldModule } from '../../state/worldModules.ts';
 import { useAfterPaint } from '../../ui/afterPaint.ts';
 import {
@@ -12,7 +13,6 @@ import {
   useMediaQuery,
   VisuallyHidden,
 } from '../../ui/index.ts';
-import { capitalize } from '../../utils/text.ts';
 import { MarkList } from '../MarkList.tsx';
 import { isSavingData } from '../preload.ts';
 import styles from './Hero.module.css';

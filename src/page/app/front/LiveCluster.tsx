@@ -1,14 +1,14 @@
 import { type CSSProperties, type MouseEvent, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
+import { findToolTarget } from '#engine/scene/toolTargets.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { startFrameLoop } from '#runs/playback/frameLoop.ts';
+import { afterSeek } from '#runs/playback/session.ts';
 import { useFontScale } from '../../features/session/layout/useFontScale.ts';
 import { SessionContext } from '../../features/session/useSession.ts';
 import { type SceneController, Stage } from '../../features/stage/index.ts';
 import { CanInjectFaultsContext } from '../../features/stage/tools/toolStore.ts';
-import { startFrameLoop } from '../../playback/frameLoop.ts';
-import { afterSeek } from '../../playback/session.ts';
-import { findToolTarget } from '../../scene/toolTargets.ts';
-import type { Address } from '../../simulation/kernel/types.ts';
 import { getCatalogue } from '../../state/catalogues.ts';
 import styles from './Hero.module.css';
 import {

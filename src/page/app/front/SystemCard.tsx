@@ -1,9 +1,9 @@
+import type { ByWorld } from '#worlds/registry/ids.ts';
+import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
+import { TOUR_OF_WORLD } from '#worlds/registry/tours.ts';
+import type { Workshop } from '#worlds/registry/workshops/workshops.prepared.ts';
 import { useLearningPath } from '../../state/learningPath.ts';
 import { CheckIcon, cx } from '../../ui/index.ts';
-import type { ByWorld } from '../../worlds/registry/ids.ts';
-import { PLAYGROUNDS } from '../../worlds/registry/playgrounds.ts';
-import { TOUR_OF_WORLD } from '../../worlds/registry/tours.ts';
-import type { Workshop } from '../../worlds/registry/workshops/workshops.prepared.ts';
 import page from '../pages/page.module.css';
 import { Thumbnail } from '../thumbnails/Thumbnail.tsx';
 import styles from './SystemCard.module.css';

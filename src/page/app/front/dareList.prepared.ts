@@ -1,6 +1,6 @@
-import { WORLD_IDS } from '../../worlds/registry/ids.ts';
-import { PLAYGROUNDS } from '../../worlds/registry/playgrounds.ts';
-import { getPlaygrounds } from '../../worlds/registry/setups.ts';
+import { WORLD_IDS } from '#worlds/registry/ids.ts';
+import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
+import { getPlaygrounds } from '#worlds/registry/setups.ts';
 
 /** Evaluated at build time, so that the front page can name a dare without loading its world. */
 export const dareList = WORLD_IDS.flatMap((world) =>

@@ -1,8 +1,8 @@
-import { createSession, type Session } from '../../playback/session.ts';
-import type { SessionState } from '../../playback/types.ts';
-import { msToMicros } from '../../simulation/kernel/time.ts';
-import type { Address, Micros } from '../../simulation/kernel/types.ts';
-import type { Catalogue } from '../../simulation/scenarios/catalogue.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import type { Catalogue } from '#engine/simulation/scenarios/catalogue.ts';
+import { createSession, type Session } from '#runs/playback/session.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { getHeroScenario } from './heroScenario.ts';
 
 /* The Raft cluster in the front page's hero. It looks after itself, and writes neither the URL nor storage. */

@@ -1,5 +1,5 @@
-import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { PLAYGROUNDS } from '../../worlds/registry/playgrounds.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
 
 export const HERO_WORLD = 'replicated-queue';
 

@@ -1,9 +1,9 @@
+import type { Box, Size } from '#engine/scene/parts/box.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { createSession } from '#runs/playback/session.ts';
+import { catalogue, stage } from '#worlds/raft/play.ts';
 import { gaugeToMark } from '../../features/stage/gauge.ts';
 import { createSceneController } from '../../features/stage/sceneController.ts';
-import { createSession } from '../../playback/session.ts';
-import type { Box, Size } from '../../scene/parts/box.ts';
-import type { Address } from '../../simulation/kernel/types.ts';
-import { catalogue, stage } from '../../worlds/replicated-queue/play.ts';
 import { createMarkTable, type MarkId } from '../markTable.ts';
 import { getHeroScenario, HERO_INSETS } from './heroScenario.ts';
 

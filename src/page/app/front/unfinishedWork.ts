@@ -1,3 +1,7 @@
+import { isObject, tryParseJson } from '#common/utils/values.ts';
+import { TOURS } from '#worlds/registry/tours.ts';
+import { programList } from '#worlds/registry/workshops/programList.prepared.ts';
+import { workshops } from '#worlds/registry/workshops/workshops.prepared.ts';
 import { type Bookmark, readBookmark, type WorkId } from '../../state/bookmarks.ts';
 import { readDrafts } from '../../state/drafts.ts';
 import { readFinishedTours } from '../../state/finishedTours.ts';
@@ -8,10 +12,6 @@ import { listTextKeys, readSavedText } from '../../state/texts/savedText.ts';
 import { getProgramTextKey, STORY_PREFIX } from '../../state/texts/textKeys.ts';
 import type { SavedText } from '../../state/texts/types.ts';
 import { getResumeLink, readPlace } from '../../state/workshopProgress.ts';
-import { isObject, tryParseJson } from '../../utils/values.ts';
-import { TOURS } from '../../worlds/registry/tours.ts';
-import { programList } from '../../worlds/registry/workshops/programList.prepared.ts';
-import { workshops } from '../../worlds/registry/workshops/workshops.prepared.ts';
 import { dareList } from './dareList.prepared.ts';
 
 /* Each kind lists what the stored work says, which is all that a work file brings. A bookmark adds the rest. */

@@ -1,7 +1,7 @@
 import { Fragment } from 'react';
-import { CSHARP_SERIES_URL, type CSharpInterface, csharpInterfaces } from '../../curriculum/reference/csharp.ts';
-import { formatPackageCommand } from '../../package/packageCommand.ts';
-import { describeDotnetSdk } from '../../package/requirements.ts';
+import { formatPackageCommand } from '#common/package/packageCommand.ts';
+import { describeDotnetSdk } from '#common/package/requirements.ts';
+import { CSHARP_SERIES_URL, type CSharpInterface, csharpInterfaces } from '#engine/curriculum/reference/csharp.ts';
 import { LinkButton, lazyComponent, PlayIcon } from '../../ui/index.ts';
 import styles from './CSharpPage.module.css';
 import { CSharpPrograms } from './CSharpPrograms.tsx';

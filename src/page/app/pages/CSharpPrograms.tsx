@@ -1,13 +1,13 @@
 import { useState } from 'react';
+import { formatPackageCommand } from '#common/package/packageCommand.ts';
+import { describeDotnetSdk, NODE_REQUIREMENT } from '#common/package/requirements.ts';
+import { capitalize } from '#common/utils/text.ts';
+import type { ProgramId } from '#engine/simulation/programs/programId.ts';
 import { GetPackage } from '../../features/package/GetPackage.tsx';
 import { PowerShellHint } from '../../features/package/PowerShellHint.tsx';
-import { formatPackageCommand } from '../../package/packageCommand.ts';
-import { describeDotnetSdk, NODE_REQUIREMENT } from '../../package/requirements.ts';
-import type { ProgramId } from '../../simulation/programs/programId.ts';
 import { to } from '../../state/route.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { Select } from '../../ui/index.ts';
-import { capitalize } from '../../utils/text.ts';
 import styles from './CSharpPage.module.css';
 import page from './page.module.css';
 

@@ -1,3 +1,4 @@
+import { capitalize } from '#common/utils/text.ts';
 import {
   type CloudFact,
   type CloudService,
@@ -7,27 +8,26 @@ import {
   sharingRules,
   stopAndBatchRules,
   unsimulatedFacts,
-} from '../../curriculum/reference/cloud.ts';
-import type { ComparisonRow } from '../../curriculum/reference/comparisonRow.ts';
+} from '#engine/curriculum/reference/cloud.ts';
+import type { ComparisonRow } from '#engine/curriculum/reference/comparisonRow.ts';
 import {
   databaseFixes,
   databaseRules,
   databaseSources,
   NOSQL_DATABASES,
   SQL_DATABASES,
-} from '../../curriculum/reference/databaseServices.ts';
-import { SERVICE_FACTS } from '../../curriculum/reference/services.ts';
+} from '#engine/curriculum/reference/databaseServices.ts';
+import { SERVICE_FACTS } from '#engine/curriculum/reference/services.ts';
 import {
   STREAM_SERVICES,
   streamSettings,
   streamSources,
   streamTerms,
-} from '../../curriculum/reference/streamServices.ts';
+} from '#engine/curriculum/reference/streamServices.ts';
 import { to } from '../../state/route.ts';
 import { getCloudHref, getServiceHref, SERVICE_IDS } from '../../state/serviceLinks.ts';
 import { cx } from '../../ui/index.ts';
 import { markIdentifiers, renderInlineCode } from '../../ui/inlineCode.tsx';
-import { capitalize } from '../../utils/text.ts';
 import styles from './CloudPage.module.css';
 import page from './page.module.css';
 

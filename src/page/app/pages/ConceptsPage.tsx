@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
-import { glossary } from '../../curriculum/glossary.ts';
-import type { ConceptEntry } from '../../curriculum/reference/conceptEntry.ts';
-import { concepts } from '../../curriculum/reference/concepts.ts';
+import { glossary } from '#engine/curriculum/glossary.ts';
+import type { ConceptEntry } from '#engine/curriculum/reference/conceptEntry.ts';
+import { concepts } from '#engine/curriculum/reference/concepts.ts';
 import { cx, PlayIcon, UpdateGate } from '../../ui/index.ts';
 import { markIdentifiers } from '../../ui/inlineCode.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';

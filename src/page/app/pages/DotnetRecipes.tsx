@@ -1,7 +1,7 @@
+import { RECIPE_TOPICS } from '#engine/recipes/index.ts';
+import { DOTNET } from '#engine/recipes/techStack.ts';
 import { Fold } from '../../features/recipes/Fold.tsx';
 import { RecipeView } from '../../features/recipes/RecipeView.tsx';
-import { RECIPE_TOPICS } from '../../recipes/index.ts';
-import { DOTNET } from '../../recipes/techStack.ts';
 import styles from './CSharpPage.module.css';
 
 /** Every recipe, folded, for the two .NET stacks. */

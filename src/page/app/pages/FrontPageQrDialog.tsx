@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { formatPackageCommand } from '../../package/packageCommand.ts';
+import { formatPackageCommand } from '#common/package/packageCommand.ts';
 import { getLiveUrl } from '../../state/absoluteUrl.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import { copyText } from '../../ui/clipboard.ts';

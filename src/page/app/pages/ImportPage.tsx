@@ -1,11 +1,11 @@
 import { useRef, useState } from 'react';
+import { IMPORTED_LOG_PRESET } from '#worlds/registry/worldIndex.ts';
 import { ExportQueries } from '../../features/log-import/ExportQueries.tsx';
 import { openFileOrShowError } from '../../features/share/lazyOpenFile.ts';
 import { useFileDialog } from '../../state/fileDialog.ts';
 import { to } from '../../state/route.ts';
 import { Button, LinkButton } from '../../ui/index.ts';
 import { toPastedFile, toPastedFiles, usePaste } from '../../ui/usePaste.ts';
-import { IMPORTED_LOG_PRESET } from '../../worlds/registry/worldIndex.ts';
 import styles from './ImportPage.module.css';
 import page from './page.module.css';
 

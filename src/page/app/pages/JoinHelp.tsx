@@ -1,4 +1,4 @@
-import { formatPackageCommand } from '../../package/packageCommand.ts';
+import { formatPackageCommand } from '#common/package/packageCommand.ts';
 import { JOIN_HELP_SECTION } from '../../state/liveSession.ts';
 import styles from './JoinHelp.module.css';
 import page from './page.module.css';

@@ -1,10 +1,10 @@
+import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
+import { type ProgramListing, programList } from '#worlds/registry/workshops/programList.prepared.ts';
+import { workshops } from '#worlds/registry/workshops/workshops.prepared.ts';
 import { hasDraft, readPassedLevels } from '../../state/programProgress.ts';
 import { to } from '../../state/route.ts';
 import { useStored } from '../../state/storage.ts';
 import { LinkButton } from '../../ui/index.ts';
-import { PLAYGROUNDS } from '../../worlds/registry/playgrounds.ts';
-import { type ProgramListing, programList } from '../../worlds/registry/workshops/programList.prepared.ts';
-import { workshops } from '../../worlds/registry/workshops/workshops.prepared.ts';
 import { Thumbnail } from '../thumbnails/Thumbnail.tsx';
 import { ProgressBar } from './ProgressBar.tsx';
 import page from './page.module.css';

@@ -1,4 +1,4 @@
-import { reading } from '../../curriculum/reference/reading.ts';
+import { reading } from '#engine/curriculum/reference/reading.ts';
 import page from './page.module.css';
 import styles from './ReadingPage.module.css';
 

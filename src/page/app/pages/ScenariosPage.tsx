@@ -1,17 +1,17 @@
 import { type ReactNode, useEffect } from 'react';
-import { formatCounted } from '../../format/format.ts';
-import { hasPlayed } from '../../state/playedScenarios.ts';
-import { to } from '../../state/route.ts';
-import { useStored } from '../../state/storage.ts';
-import { CheckIcon, ChevronDownIcon, cx, useMediaQuery, VisuallyHidden } from '../../ui/index.ts';
-import { PLAYGROUNDS } from '../../worlds/registry/playgrounds.ts';
-import { allScenarios } from '../../worlds/registry/scenarios/allScenarios.prepared.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
+import { allScenarios } from '#worlds/registry/scenarios/allScenarios.prepared.ts';
 import {
   type ScenarioBand,
   type ScenarioRow,
   scenarioBands,
-} from '../../worlds/registry/scenarios/scenarioBands.prepared.ts';
-import { workshops } from '../../worlds/registry/workshops/workshops.prepared.ts';
+} from '#worlds/registry/scenarios/scenarioBands.prepared.ts';
+import { workshops } from '#worlds/registry/workshops/workshops.prepared.ts';
+import { hasPlayed } from '../../state/playedScenarios.ts';
+import { to } from '../../state/route.ts';
+import { useStored } from '../../state/storage.ts';
+import { CheckIcon, ChevronDownIcon, cx, useMediaQuery, VisuallyHidden } from '../../ui/index.ts';
 import { MoreLink } from '../MoreLink.tsx';
 import { Thumbnail } from '../thumbnails/Thumbnail.tsx';
 import page from './page.module.css';

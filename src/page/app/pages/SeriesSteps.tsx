@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
-import { CSHARP_SERIES_URL } from '../../curriculum/reference/csharp.ts';
-import { formatPackageCommand } from '../../package/packageCommand.ts';
-import { describeDotnetSdk } from '../../package/requirements.ts';
+import { formatPackageCommand } from '#common/package/packageCommand.ts';
+import { describeDotnetSdk } from '#common/package/requirements.ts';
+import { CSHARP_SERIES_URL } from '#engine/curriculum/reference/csharp.ts';
 import { saveFile } from '../../state/saveFile.ts';
 import { copyText } from '../../ui/clipboard.ts';
 import { Button, DownloadIcon } from '../../ui/index.ts';

@@ -1,11 +1,11 @@
 import { useState } from 'react';
+import { formatPackageCommand } from '#common/package/packageCommand.ts';
+import { NODE_REQUIREMENT } from '#common/package/requirements.ts';
+import { workshops } from '#worlds/registry/workshops/workshops.prepared.ts';
 import { GetPackage } from '../../features/package/GetPackage.tsx';
 import { PowerShellHint } from '../../features/package/PowerShellHint.tsx';
-import { formatPackageCommand } from '../../package/packageCommand.ts';
-import { NODE_REQUIREMENT } from '../../package/requirements.ts';
 import { to } from '../../state/route.ts';
 import { Button, LinkButton, QrIcon } from '../../ui/index.ts';
-import { workshops } from '../../worlds/registry/workshops/workshops.prepared.ts';
 import { FrontPageQrDialog } from './FrontPageQrDialog.tsx';
 import { JoinHelp } from './JoinHelp.tsx';
 import page from './page.module.css';

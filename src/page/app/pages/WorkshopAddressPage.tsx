@@ -1,11 +1,11 @@
 import { useEffect } from 'react';
-import { PLAN_LENGTHS } from '../../curriculum/plan.ts';
-import { describeValue, formatAlternatives } from '../../simulation/scenarios/validation.ts';
+import { PLAN_LENGTHS } from '#engine/curriculum/plan.ts';
+import { describeValue, formatAlternatives } from '#engine/simulation/scenarios/validation.ts';
+import { workshops } from '#worlds/registry/workshops/workshops.prepared.ts';
 import { to } from '../../state/route.ts';
 import { parseWorkshopAddress, type WrongPart } from '../../state/workshopAddress.ts';
 import { findPlaceInPlan } from '../../state/workshopProgress.ts';
 import { ErrorMessage, LinkButton, UpdateGate } from '../../ui/index.ts';
-import { workshops } from '../../worlds/registry/workshops/workshops.prepared.ts';
 
 const PART_NAMES = { workshop: 'number', length: 'length', language: 'language' };
 

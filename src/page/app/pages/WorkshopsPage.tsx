@@ -1,8 +1,8 @@
+import { TOUR_OF_WORLD } from '#worlds/registry/tours.ts';
+import { type Workshop, workshops } from '#worlds/registry/workshops/workshops.prepared.ts';
 import { to } from '../../state/route.ts';
 import { getResumeLink, useWorkshopPlaces, type WorkshopPlace } from '../../state/workshopProgress.ts';
 import { LinkButton } from '../../ui/index.ts';
-import { TOUR_OF_WORLD } from '../../worlds/registry/tours.ts';
-import { type Workshop, workshops } from '../../worlds/registry/workshops/workshops.prepared.ts';
 import { MoreLink } from '../MoreLink.tsx';
 import { Thumbnail } from '../thumbnails/Thumbnail.tsx';
 import { ProgressBar } from './ProgressBar.tsx';

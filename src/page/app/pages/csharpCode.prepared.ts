@@ -1,11 +1,11 @@
-import { csharpInterfaces } from '../../curriculum/reference/csharp.ts';
+import { csharpInterfaces } from '#engine/curriculum/reference/csharp.ts';
 
 /*
  * Extracts the interfaces from the real source files. Evaluated at build time (`scripts/site/prepared.ts`), so that the page
  * bundles only these excerpts.
  */
 
-const csharpSources = import.meta.glob<string>(['../../../csharp/Recording.cs', '../../../csharp/rules/*/*.cs'], {
+const csharpSources = import.meta.glob<string>(['../../../../csharp/Recording.cs', '../../../../csharp/rules/*/*.cs'], {
   query: '?raw',
   import: 'default',
   eager: true,

@@ -1,4 +1,4 @@
-import type { WorldId } from '../../worlds/registry/ids.ts';
+import type { WorldId } from '#worlds/registry/ids.ts';
 
 type KnownDifference = {
   readonly world: WorldId;

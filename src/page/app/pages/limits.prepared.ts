@@ -1,7 +1,7 @@
-import type { Limitation } from '../../simulation/scenarios/types.ts';
-import { WORLD_IDS, type WorldId } from '../../worlds/registry/ids.ts';
-import { getNotModelled } from '../../worlds/registry/notModelled.ts';
-import { worldIndex } from '../../worlds/registry/worldIndex.ts';
+import type { Limitation } from '#engine/simulation/scenarios/types.ts';
+import { WORLD_IDS, type WorldId } from '#worlds/registry/ids.ts';
+import { getNotModelled } from '#worlds/registry/notModelled.ts';
+import { worldIndex } from '#worlds/registry/worldIndex.ts';
 import { CALL_DIFFERENCES } from './callDifferences.ts';
 import { KNOWN_DIFFERENCES } from './knownDifferences.ts';
 

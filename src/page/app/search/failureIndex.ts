@@ -1,5 +1,5 @@
 import MiniSearch from 'minisearch';
-import { sumBy } from '../../utils/math.ts';
+import { sumBy } from '#common/utils/math.ts';
 import { failurePages, type Page } from '../failurePages.prepared.ts';
 import { getIdf, isKnownTerm, scorePassages } from './passages.ts';
 import type { Phrases } from './phrases.ts';

@@ -1,4 +1,4 @@
-import { allScenarios, type ScenarioIndexEntry } from '../../worlds/registry/scenarios/allScenarios.prepared.ts';
+import { allScenarios, type ScenarioIndexEntry } from '#worlds/registry/scenarios/allScenarios.prepared.ts';
 
 export type ScenarioHit = { readonly world: string; readonly entry: ScenarioIndexEntry };
 

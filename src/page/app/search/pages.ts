@@ -1,5 +1,5 @@
+import { programList } from '#worlds/registry/workshops/programList.prepared.ts';
 import { to } from '../../state/route.ts';
-import { programList } from '../../worlds/registry/workshops/programList.prepared.ts';
 import { CHECK_LINK, type DescribedLink, IMPORT_LINK } from '../toolLinks.ts';
 import { getContentWords, normalize } from './query.ts';
 

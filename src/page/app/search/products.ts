@@ -1,5 +1,5 @@
-import { SERVICE_FACTS, type ServiceId } from '../../curriculum/reference/services.ts';
-import type { PresetId } from '../../worlds/registry/presetIds.ts';
+import { SERVICE_FACTS, type ServiceId } from '#engine/curriculum/reference/services.ts';
+import type { PresetId } from '#worlds/registry/presetIds.ts';
 import type { Phrases } from './phrases.ts';
 
 type Product = {

@@ -1,9 +1,9 @@
-import { GROUP_TITLES } from '../../failures/groups.ts';
-import { getPageAddress } from '../../failures/pageId.ts';
-import { formatCount } from '../../format/format.ts';
+import { formatCount } from '#common/format/format.ts';
+import { GROUP_TITLES } from '#engine/failures/groups.ts';
+import { getPageAddress } from '#engine/failures/pageId.ts';
+import { allScenarios } from '#worlds/registry/scenarios/allScenarios.prepared.ts';
 import { to } from '../../state/route.ts';
 import { getServiceHref } from '../../state/serviceLinks.ts';
-import { allScenarios } from '../../worlds/registry/scenarios/allScenarios.prepared.ts';
 import type { DescribedLink } from '../toolLinks.ts';
 import type { Quote } from './failureMatches.ts';
 import { type FailureHit, searchFailures } from './failures.ts';

@@ -1,4 +1,4 @@
-import { SERVICE_FACTS, type ServiceId } from '../../curriculum/reference/services.ts';
+import { SERVICE_FACTS, type ServiceId } from '#engine/curriculum/reference/services.ts';
 import { SERVICE_IDS } from '../../state/serviceLinks.ts';
 import type { Phrases } from './phrases.ts';
 import { getContentWords, tokenize } from './query.ts';

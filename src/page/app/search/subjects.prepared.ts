@@ -1,15 +1,15 @@
-import { type CloudService, cloudTable } from '../../curriculum/reference/cloud.ts';
-import type { ConceptEntry } from '../../curriculum/reference/conceptEntry.ts';
-import { concepts } from '../../curriculum/reference/concepts.ts';
-import { SERVICE_FACTS } from '../../curriculum/reference/services.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { type CloudService, cloudTable } from '#engine/curriculum/reference/cloud.ts';
+import type { ConceptEntry } from '#engine/curriculum/reference/conceptEntry.ts';
+import { concepts } from '#engine/curriculum/reference/concepts.ts';
+import { SERVICE_FACTS } from '#engine/curriculum/reference/services.ts';
+import { inWorldOrder } from '#worlds/registry/ids.ts';
+import { library } from '#worlds/registry/library.ts';
+import { PLAYGROUNDS, type WorldTab } from '#worlds/registry/playgrounds.ts';
+import { type Workshop, workshops } from '#worlds/registry/workshops/workshops.prepared.ts';
+import { getWorldIdOfPreset } from '#worlds/registry/worldIndex.ts';
 import { to } from '../../state/route.ts';
 import { getCloudHref } from '../../state/serviceLinks.ts';
-import { capitalize } from '../../utils/text.ts';
-import { inWorldOrder } from '../../worlds/registry/ids.ts';
-import { library } from '../../worlds/registry/library.ts';
-import { PLAYGROUNDS, type WorldTab } from '../../worlds/registry/playgrounds.ts';
-import { type Workshop, workshops } from '../../worlds/registry/workshops/workshops.prepared.ts';
-import { getWorldIdOfPreset } from '../../worlds/registry/worldIndex.ts';
 import type { DescribedLink } from '../toolLinks.ts';
 import { PRODUCTS } from './products.ts';
 

@@ -1,4 +1,4 @@
-import type { PresetId } from '../../worlds/registry/presetIds.ts';
+import type { PresetId } from '#worlds/registry/presetIds.ts';
 
 /** The name of a concept or a pattern. Symptoms and error texts belong in the catalogue of failures. */
 export type Topic = {

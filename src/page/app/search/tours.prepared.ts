@@ -1,9 +1,9 @@
+import { openBeat } from '#engine/tours/path.ts';
+import { type Phrase, parseSentence } from '#engine/tours/sentence.ts';
+import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
+import { tourLoaders } from '#worlds/registry/tourLoaders.ts';
+import { TOURS, type TourListing } from '#worlds/registry/tours.ts';
 import { to } from '../../state/route.ts';
-import { openBeat } from '../../tours/path.ts';
-import { type Phrase, parseSentence } from '../../tours/sentence.ts';
-import { PLAYGROUNDS } from '../../worlds/registry/playgrounds.ts';
-import { tourLoaders } from '../../worlds/registry/tourLoaders.ts';
-import { TOURS, type TourListing } from '../../worlds/registry/tours.ts';
 import { PRODUCTS } from './products.ts';
 import { getContentWords } from './query.ts';
 import type { Subject } from './subjects.prepared.ts';

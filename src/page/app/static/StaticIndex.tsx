@@ -1,4 +1,4 @@
-import { FAILURE_GROUPS } from '../../failures/groups.ts';
+import { FAILURE_GROUPS } from '#engine/failures/groups.ts';
 import { to } from '../../state/route.ts';
 import page from '../pages/page.module.css';
 import { FailureGroups } from '../pages/troubleshoot/FailureGroups.tsx';

@@ -1,4 +1,4 @@
-import type { Box } from '../../scene/parts/box.ts';
+import type { Box } from '#engine/scene/parts/box.ts';
 import type { MarkId, StoredMark } from '../markTable.ts';
 
 /** Pictures of presets, as plain data. Their colours are design tokens, so one picture serves every theme. */

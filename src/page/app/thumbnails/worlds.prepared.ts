@@ -1,4 +1,4 @@
-import { workshops } from '../../worlds/registry/workshops/workshops.prepared.ts';
+import { workshops } from '#worlds/registry/workshops/workshops.prepared.ts';
 import { renderThumbnails } from './renderThumbnails.ts';
 
 /** One picture for each world, from its workshop. Evaluated at build time (`scripts/site/prepared.ts`). */

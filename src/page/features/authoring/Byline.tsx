@@ -1,4 +1,4 @@
-import { findAuthorName } from '../../simulation/scenarios/migrations/authorName.ts';
+import { findAuthorName } from '#engine/simulation/scenarios/migrations/authorName.ts';
 import styles from './Byline.module.css';
 
 /** Byline for user-written content. `<bdi>` stops a right-to-left name from reordering the text around it. */

@@ -1,10 +1,10 @@
 import { pluralize } from 'inflection';
 import { useState } from 'react';
-import { listNouns, type Noun } from '../../simulation/scenarios/nouns.ts';
-import { MAX_NAME_LENGTH } from '../../simulation/scenarios/shape.ts';
-import type { Name, Scenario } from '../../simulation/scenarios/types.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { listNouns, type Noun } from '#engine/simulation/scenarios/nouns.ts';
+import { MAX_NAME_LENGTH } from '#engine/simulation/scenarios/shape.ts';
+import type { Name, Scenario } from '#engine/simulation/scenarios/types.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
-import { capitalize } from '../../utils/text.ts';
 import styles from './NameFields.module.css';
 import { sanitizeText } from './sanitizeText.ts';
 

@@ -1,5 +1,5 @@
 import { type ReactNode, useRef } from 'react';
-import { type CardSubject, formatCardSubject } from '../../simulation/scenarios/cardSubject.ts';
+import { type CardSubject, formatCardSubject } from '#engine/simulation/scenarios/cardSubject.ts';
 import { closeCard, useSidePanel } from '../../state/sidePanel/sidePanel.ts';
 import { Lazy, lazyComponent, useEscape } from '../../ui/index.ts';
 import { getWorldCardsModule } from '../session/cards/worldCards.ts';

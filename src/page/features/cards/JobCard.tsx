@@ -1,10 +1,10 @@
 import { useState } from 'react';
-import type { EndingKind, JobTrace, TraceRow } from '../../scene/jobTrace.ts';
-import type { Address, Micros } from '../../simulation/kernel/types.ts';
-import { getJobName, withDisplayNames } from '../../simulation/scenarios/names.ts';
+import { capitalize } from '#common/utils/text.ts';
+import type { EndingKind, JobTrace, TraceRow } from '#engine/scene/jobTrace.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import { getJobName, withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import { getRaftView } from '#worlds/raft/picture/raftView.ts';
 import { Button, cx, formatDuration, formatTime, lazyComponent, useIsPhone } from '../../ui/index.ts';
-import { capitalize } from '../../utils/text.ts';
-import { getRaftView } from '../../worlds/replicated-queue/picture/raftView.ts';
 import { performAtPlayhead } from '../session/actions.ts';
 import { askWhy } from '../session/askWhy.ts';
 import { readJobTrace } from '../session/cards/jobTraces.ts';

@@ -1,9 +1,9 @@
 import { useEffect, useMemo, useReducer, useRef } from 'react';
-import { createDecisionReader, type Decision } from '../../playback/lastDecision.ts';
-import { MICROS_PER_MS } from '../../simulation/kernel/time.ts';
-import type { Address, Micros } from '../../simulation/kernel/types.ts';
+import { beginWork } from '#common/utils/pendingWork.ts';
+import { MICROS_PER_MS } from '#engine/simulation/kernel/time.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import { createDecisionReader, type Decision } from '#runs/playback/lastDecision.ts';
 import { formatDuration } from '../../ui/index.ts';
-import { beginWork } from '../../utils/pendingWork.ts';
 import { getStepRules } from '../session/steps/stepActions.ts';
 import { useStepOnCard, useStepStore } from '../session/steps/stepStore.ts';
 import { useSession, useSessionStore } from '../session/useSession.ts';

@@ -1,4 +1,4 @@
-import type { Message } from '../../simulation/kernel/types.ts';
+import type { Message } from '#engine/simulation/kernel/types.ts';
 import { formatCounted } from '../../ui/index.ts';
 import { getStepRules } from '../session/steps/stepActions.ts';
 import { useSessionStore } from '../session/useSession.ts';

@@ -1,9 +1,9 @@
-import type { SessionState } from '../../playback/types.ts';
-import type { Address, Command, WorldView } from '../../simulation/kernel/types.ts';
-import type { JobLocation } from '../../simulation/metrics/jobLocations.ts';
-import { getPendingCalls } from '../../simulation/programs/protocol.ts';
-import { getCommands, hasEffect } from '../../simulation/scenarios/commands.ts';
-import { applyTerms } from '../../simulation/scenarios/terms.ts';
+import type { Address, Command, WorldView } from '#engine/simulation/kernel/types.ts';
+import type { JobLocation } from '#engine/simulation/metrics/jobLocations.ts';
+import { getPendingCalls } from '#engine/simulation/programs/protocol.ts';
+import { getCommands, hasEffect } from '#engine/simulation/scenarios/commands.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { getPlayground } from '../../state/worldModules.ts';
 import { Button, cx } from '../../ui/index.ts';
 import { performAndResume, performAtPlayhead } from '../session/actions.ts';

@@ -1,9 +1,9 @@
 import { useState } from 'react';
-import { type ProcessReport, readProcess } from '../../playback/processReport.ts';
-import type { Address, ProcessView } from '../../simulation/kernel/types.ts';
-import { getMachineProcess, hasStatechart } from '../../simulation/machines/machineProcess.ts';
-import { isProgramRun } from '../../simulation/programs/protocol.ts';
-import { withDisplayNames, withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
+import type { Address, ProcessView } from '#engine/simulation/kernel/types.ts';
+import { getMachineProcess, hasStatechart } from '#engine/simulation/machines/machineProcess.ts';
+import { isProgramRun } from '#engine/simulation/programs/protocol.ts';
+import { withDisplayNames, withDisplayNamesCapitalised } from '#engine/simulation/scenarios/names.ts';
+import { type ProcessReport, readProcess } from '#runs/playback/processReport.ts';
 import { isBetOpen } from '../../state/runProgress.ts';
 import { discardCard } from '../../state/sidePanel/sidePanel.ts';
 import { Button, cx, lazyComponent, useIsPhone } from '../../ui/index.ts';

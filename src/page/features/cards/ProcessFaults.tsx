@@ -1,4 +1,4 @@
-import type { Address, Command, WorldView } from '../../simulation/kernel/types.ts';
+import type { Address, Command, WorldView } from '#engine/simulation/kernel/types.ts';
 import { useFollowing } from '../../state/liveSession.ts';
 import { getShownView } from '../../state/offeredViews.ts';
 import { closeCard } from '../../state/sidePanel/sidePanel.ts';

@@ -1,10 +1,10 @@
-import type { Address, WorldView } from '../../simulation/kernel/types.ts';
-import type { JobAction, JobLocation, ListedJob } from '../../simulation/metrics/jobLocations.ts';
-import { getJobName, withDisplayNames } from '../../simulation/scenarios/names.ts';
-import type { World } from '../../simulation/scenarios/types.ts';
+import { capitalize } from '#common/utils/text.ts';
+import type { Address, WorldView } from '#engine/simulation/kernel/types.ts';
+import type { JobAction, JobLocation, ListedJob } from '#engine/simulation/metrics/jobLocations.ts';
+import { getJobName, withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
 import { findPlaygroundBase } from '../../state/worldModules.ts';
 import { Button } from '../../ui/index.ts';
-import { capitalize } from '../../utils/text.ts';
 import { performAtPlayhead } from '../session/actions.ts';
 import { ItemChip } from '../session/parts/ItemChip.tsx';
 import { PagedJobs } from '../session/parts/PagedJobs.tsx';

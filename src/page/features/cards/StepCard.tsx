@@ -1,12 +1,12 @@
 import { useLayoutEffect, useMemo } from 'react';
-import { formatFact } from '../../narration/formatFact.ts';
-import { formatMessageKind, type Step } from '../../playback/steps.ts';
-import { isKind, type KernelEntry } from '../../simulation/kernel/trace.ts';
-import { withDisplayNames, withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
-import { applyTerms } from '../../simulation/scenarios/terms.ts';
+import { capitalize, withOrdinalSuffix } from '#common/utils/text.ts';
+import { formatFact } from '#engine/narration/formatFact.ts';
+import { isKind, type KernelEntry } from '#engine/simulation/kernel/trace.ts';
+import { withDisplayNames, withDisplayNamesCapitalised } from '#engine/simulation/scenarios/names.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
+import { formatMessageKind, type Step } from '#runs/playback/steps.ts';
 import { useFollowing } from '../../state/liveSession.ts';
 import { Button, Checkbox, cx, formatTime, useIsPhone } from '../../ui/index.ts';
-import { capitalize, withOrdinalSuffix } from '../../utils/text.ts';
 import { openCard } from '../session/cards/openCard.ts';
 import { findStepInView, showStep, stepToDeferredMessage } from '../session/steps/stepActions.ts';
 import { useStepOnCard, useStepStore } from '../session/steps/stepStore.ts';

@@ -1,7 +1,7 @@
 import { type CSSProperties, useState } from 'react';
-import { createSpanScale, foldRows, getOverrunMicros, type JobTrace, type TraceRow } from '../../scene/jobTrace.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import { getJobName, withDisplayNames, withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
+import { createSpanScale, foldRows, getOverrunMicros, type JobTrace, type TraceRow } from '#engine/scene/jobTrace.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { getJobName, withDisplayNames, withDisplayNamesCapitalised } from '#engine/simulation/scenarios/names.ts';
 import { cx, formatCounted, formatDuration } from '../../ui/index.ts';
 import { useSession } from '../session/useSession.ts';
 import { useFollowRow } from './useFollowRow.ts';

@@ -1,4 +1,4 @@
-import type { Micros } from '../../simulation/kernel/types.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 import { formatCounted, formatDuration, formatNumber, formatTime } from '../../ui/index.ts';
 
 export type DataRow = { readonly path: string; readonly label: string; readonly depth: number; readonly text: string };

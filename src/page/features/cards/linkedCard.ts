@@ -1,7 +1,7 @@
-import { afterSeek, type Session } from '../../playback/session.ts';
-import { msToMicros } from '../../simulation/kernel/time.ts';
-import type { LinkView } from '../../simulation/scenarios/linkFormat.ts';
-import { findLinkedSubject } from '../../simulation/scenarios/migrations/linkedSubject.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { LinkView } from '#engine/simulation/scenarios/linkFormat.ts';
+import { findLinkedSubject } from '#engine/simulation/scenarios/migrations/linkedSubject.ts';
+import { afterSeek, type Session } from '#runs/playback/session.ts';
 import { getShownView } from '../../state/offeredViews.ts';
 import { openCard } from '../session/cards/openCard.ts';
 import { getSelectedSession } from '../session/sides.ts';

@@ -1,5 +1,5 @@
-import type { Session } from '../../playback/session.ts';
-import { msToMicros } from '../../simulation/kernel/time.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { useSidePanel } from '../../state/sidePanel/sidePanel.ts';
 
 /** Marks each job that the user sends. Its card doesn't open, because that would cover the controls. */

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
-import type { PlaygroundSlider } from '../../simulation/scenarios/sliders.ts';
-import { readSlider } from '../../simulation/scenarios/sliders.ts';
-import { applyTerms, MAX_NAME_LENGTHS } from '../../simulation/scenarios/terms.ts';
+import type { PlaygroundSlider } from '#engine/simulation/scenarios/sliders.ts';
+import { readSlider } from '#engine/simulation/scenarios/sliders.ts';
+import { applyTerms, MAX_NAME_LENGTHS } from '#engine/simulation/scenarios/terms.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
 import { useFollowing } from '../../state/liveSession.ts';
 import { cx, Slider } from '../../ui/index.ts';

@@ -1,9 +1,9 @@
 import { type ReactNode, useEffect, useState } from 'react';
-import { findArmed } from '../../playback/waitingButtons.ts';
-import { applyTerms, MAX_NAME_LENGTHS } from '../../simulation/scenarios/terms.ts';
+import { applyTerms, MAX_NAME_LENGTHS } from '#engine/simulation/scenarios/terms.ts';
+import { findArmed } from '#runs/playback/waitingButtons.ts';
+import type { PlaygroundButton } from '#worlds/common/picture/setup.ts';
 import { useFollowing } from '../../state/liveSession.ts';
 import { Button, ChevronDownIcon, cx } from '../../ui/index.ts';
-import type { PlaygroundButton } from '../../worlds/shared/picture/setup.ts';
 import { ACTION_ICONS } from '../session/actionIcons.tsx';
 import { isButtonShown, performStageAction } from '../session/actions.ts';
 import { endRefusal, showRefusal } from '../session/refusal.ts';

@@ -1,4 +1,5 @@
 import { type MouseEvent, useLayoutEffect, useRef, useState } from 'react';
+import { getFirstSentence, joinLabel } from '#common/utils/text.ts';
 import {
   describeRow,
   type FixOption,
@@ -7,10 +8,9 @@ import {
   isSwitch,
   listOptions,
   readOption,
-} from '../../simulation/scenarios/fixRows.ts';
-import { applyTerms, MAX_NAME_LENGTHS } from '../../simulation/scenarios/terms.ts';
+} from '#engine/simulation/scenarios/fixRows.ts';
+import { applyTerms, MAX_NAME_LENGTHS } from '#engine/simulation/scenarios/terms.ts';
 import { ChevronDownIcon, cx, MenuButton, Switch, useIsTouchScreen } from '../../ui/index.ts';
-import { getFirstSentence, joinLabel } from '../../utils/text.ts';
 import { useSession, useSessionStore } from '../session/useSession.ts';
 import styles from './FixControls.module.css';
 import { FixTip } from './FixTip.tsx';

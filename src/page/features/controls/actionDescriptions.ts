@@ -1,8 +1,8 @@
-import { isKernelCommand } from '../../simulation/kernel/kernelCommand.ts';
-import type { Command } from '../../simulation/kernel/types.ts';
-import { formatTarget } from '../../simulation/scenarios/formatCommand.ts';
-import { formatParameterValue } from '../../simulation/scenarios/formatParameter.ts';
-import type { World } from '../../simulation/scenarios/types.ts';
+import { isKernelCommand } from '#engine/simulation/kernel/kernelCommand.ts';
+import type { Command } from '#engine/simulation/kernel/types.ts';
+import { formatTarget } from '#engine/simulation/scenarios/formatCommand.ts';
+import { formatParameterValue } from '#engine/simulation/scenarios/formatParameter.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
 
 /** Past-tense templates by command verb. Only the page needs them, so they are not part of the worlds. */
 const ACTION_TEMPLATES: { readonly [verb: string]: string } = {

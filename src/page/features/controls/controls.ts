@@ -1,9 +1,9 @@
-import type { Session } from '../../playback/session.ts';
-import { formatParameterValue } from '../../simulation/scenarios/formatParameter.ts';
-import { getSliderMax } from '../../simulation/scenarios/parameters.ts';
-import { type PlaygroundSlider, parameterSlider, partitionSlider } from '../../simulation/scenarios/sliders.ts';
-import type { StageAction, World } from '../../simulation/scenarios/types.ts';
-import type { PlaygroundButton } from '../../worlds/shared/picture/setup.ts';
+import { formatParameterValue } from '#engine/simulation/scenarios/formatParameter.ts';
+import { getSliderMax } from '#engine/simulation/scenarios/parameters.ts';
+import { type PlaygroundSlider, parameterSlider, partitionSlider } from '#engine/simulation/scenarios/sliders.ts';
+import type { StageAction, World } from '#engine/simulation/scenarios/types.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { PlaygroundButton } from '#worlds/common/picture/setup.ts';
 import { resumeForAction } from '../session/actions.ts';
 
 /* What buttons and sliders show and do. */

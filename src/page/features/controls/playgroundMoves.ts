@@ -1,10 +1,10 @@
-import { isSameRow, listMoves, MAX_COMBINED_MOVES, type Move } from '../../forks/help/moves.ts';
-import type { SessionState } from '../../playback/types.ts';
-import type { Command, Parameters } from '../../simulation/kernel/types.ts';
-import { sortedJson } from '../../simulation/scenarios/json.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { Command, Parameters } from '#engine/simulation/kernel/types.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { isSameRow, listMoves, MAX_COMBINED_MOVES, type Move } from '#runs/forks/help/moves.ts';
+import type { SessionState } from '#runs/playback/types.ts';
+import type { Playground } from '#worlds/common/picture/playground.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
-import type { Playground } from '../../worlds/shared/picture/playground.ts';
 
 /** The settings to which a repair moves a slider back. A link or a restart may have put the fault into the opened run's. */
 export const getUsualParameters = (opened: Scenario): Parameters =>

@@ -1,5 +1,5 @@
+import type { Playground } from '#worlds/common/picture/playground.ts';
 import { getPlayground } from '../../state/worldModules.ts';
-import type { Playground } from '../../worlds/shared/picture/playground.ts';
 import { useSession } from '../session/useSession.ts';
 
 /** The playground of the open run. */

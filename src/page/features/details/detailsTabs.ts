@@ -1,8 +1,8 @@
-import { getJobName } from '../../simulation/scenarios/names.ts';
-import type { World } from '../../simulation/scenarios/types.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { getJobName } from '#engine/simulation/scenarios/names.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
 import { EDITOR_PANEL_ID } from '../../state/panelIds.ts';
 import type { DetailsTabId } from '../../state/sidePanel/sidePanel.machine.ts';
-import { capitalize } from '../../utils/text.ts';
 import { findPanel, getWorldPanels, type PanelEntry } from './registry.tsx';
 
 /** A tab of *Details*, and its panels from top to bottom. */

@@ -1,5 +1,5 @@
 import type { ComponentType } from 'react';
-import type { World } from '../../simulation/scenarios/types.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
 import { getPanelIds, type PanelId } from '../../state/panelIds.ts';
 import type { DetailsTabId } from '../../state/sidePanel/sidePanel.machine.ts';
 import { type LazyModule, lazyExport, lazyModule } from '../../ui/index.ts';

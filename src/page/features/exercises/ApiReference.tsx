@@ -1,4 +1,4 @@
-import type { Exercise } from '../../worlds/shared/exercises/exercise.ts';
+import type { Exercise } from '#worlds/common/exercises/exercise.ts';
 import styles from './ApiReference.module.css';
 
 /** The fields and helpers that a rule can use. It stands above the code, so that a long rule can't push it out of view. */

@@ -1,8 +1,8 @@
-import { formatPackageCommand } from '../../package/packageCommand.ts';
-import { describeDotnetSdk } from '../../package/requirements.ts';
+import { formatPackageCommand } from '#common/package/packageCommand.ts';
+import { describeDotnetSdk } from '#common/package/requirements.ts';
+import type { Exercise } from '#worlds/common/exercises/exercise.ts';
 import { CopyButton, useCopy } from '../../ui/CopyButton.tsx';
 import { Checkbox } from '../../ui/index.ts';
-import type { Exercise } from '../../worlds/shared/exercises/exercise.ts';
 import { useStepTask } from '../lessons/stepTask.ts';
 import { GetPackage } from '../package/GetPackage.tsx';
 import { PowerShellHint } from '../package/PowerShellHint.tsx';
@@ -10,7 +10,7 @@ import CodeEditor from './CodeEditor.tsx';
 import styles from './CodeExercise.module.css';
 import { saveCSharpResult, useSavedRule } from './savedRule.ts';
 
-const programs = import.meta.glob<string>('../../../csharp/rules/*/Program.cs', {
+const programs = import.meta.glob<string>('../../../../csharp/rules/*/Program.cs', {
   query: '?raw',
   import: 'default',
   eager: true,

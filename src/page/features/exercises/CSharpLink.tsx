@@ -1,5 +1,5 @@
-import { isCSharpPointer } from '../../grader/csharpDetection.ts';
-import type { CodeError } from '../../grader/ruleCodeError.ts';
+import { isCSharpPointer } from '#runs/grader/csharpDetection.ts';
+import type { CodeError } from '#runs/grader/ruleCodeError.ts';
 import { to } from '../../state/route.ts';
 
 /** Follows a mistake's sentence, if the mistake is C# in a TypeScript editor. */

@@ -1,7 +1,7 @@
-import type { GradedTestCase } from '../../grader/gradeVersion.ts';
-import type { CheckFailure } from '../../narration/entries.ts';
+import type { CheckFailure } from '#engine/narration/entries.ts';
+import type { GradedTestCase } from '#runs/grader/gradeVersion.ts';
+import type { Exercise } from '#worlds/common/exercises/exercise.ts';
 import { Button, StatusIcon, VisuallyHidden } from '../../ui/index.ts';
-import type { Exercise } from '../../worlds/shared/exercises/exercise.ts';
 import styles from './CodeExercise.module.css';
 import { type GradingState, getCheckStatus } from './useGrading.ts';
 

@@ -13,7 +13,7 @@ import { Annotation, Compartment, EditorState, type Extension, StateEffect, Stat
 import { Decoration, EditorView, keymap, lineNumbers, type ViewUpdate } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { useEffect, useEffectEvent, useRef } from 'react';
-import { locateLine } from '../../grader/programs/listing.ts';
+import { locateLine } from '#runs/grader/programs/listing.ts';
 import { useIsPhone, useIsTouchScreen } from '../../ui/index.ts';
 import { assistance } from './assistance/assistance.ts';
 import type { CodeApi } from './assistance/protocol.ts';

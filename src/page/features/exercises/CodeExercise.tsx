@@ -8,21 +8,16 @@ import {
   useRef,
   useState,
 } from 'react';
-import type { GradedTestCase } from '../../grader/gradeVersion.ts';
-import type { CheckFailure } from '../../narration/entries.ts';
-import { describeDotnetSdk } from '../../package/requirements.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { describeDotnetSdk } from '#common/package/requirements.ts';
+import type { CheckFailure } from '#engine/narration/entries.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { GradedTestCase } from '#runs/grader/gradeVersion.ts';
+import { type Exercise, type GeneratedRule, type Hint, withStopAtFailure } from '#worlds/common/exercises/exercise.ts';
 import { allowCode, isCodeAllowed } from '../../state/allowedCodeStore.ts';
 import { releaseCode, useIsCodeHeld } from '../../state/heldCode.ts';
 import { useParticipant } from '../../state/liveSession.ts';
 import { Button, cx, Segmented } from '../../ui/index.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
-import {
-  type Exercise,
-  type GeneratedRule,
-  type Hint,
-  withStopAtFailure,
-} from '../../worlds/shared/exercises/exercise.ts';
 import { useLessonHost } from '../lessons/lessonContext.ts';
 import { OtherRunNotice } from '../lessons/parts/OtherRunNotice.tsx';
 import { usePlan } from '../lessons/planContext.ts';

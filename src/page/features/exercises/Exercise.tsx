@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
-import type { Challenge } from '../../curriculum/challenge.ts';
+import type { Challenge } from '#engine/curriculum/challenge.ts';
+import { exercises } from '#worlds/registry/exercises.ts';
 import { Segmented, useIsPhone } from '../../ui/index.ts';
-import { exercises } from '../../worlds/registry/exercises.ts';
 import { getGoalPreset, useChallengeSettings } from '../lessons/challengeSettings.ts';
 import type { ExerciseProps } from '../lessons/lessonContext.ts';
 import { ChallengeSettings } from '../lessons/parts/ChallengeSettings.tsx';

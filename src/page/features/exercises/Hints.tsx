@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
+import type { Exercise, Hint } from '#worlds/common/exercises/exercise.ts';
 import { Button } from '../../ui/index.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
-import type { Exercise, Hint } from '../../worlds/shared/exercises/exercise.ts';
 import styles from './CodeExercise.module.css';
 import { Editor } from './lazyEditor.ts';
 

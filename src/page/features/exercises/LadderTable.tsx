@@ -1,11 +1,11 @@
 import { useEffect, useMemo, useState } from 'react';
-import type { SweepLine } from '../../analysis/sweep.ts';
-import { formatMs } from '../../format/duration.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { formatMs } from '#common/format/duration.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { SweepLine } from '#runs/analysis/sweep.ts';
+import type { MetricId } from '#worlds/registry/metricIds.ts';
+import { createCustomRuleScenario, createRungScenario, ladder } from '#worlds/work-queue/teaching/ladder.ts';
 import { usePreset } from '../../state/useCatalogue.ts';
 import { Button } from '../../ui/index.ts';
-import type { MetricId } from '../../worlds/registry/metricIds.ts';
-import { createCustomRuleScenario, createRungScenario, ladder } from '../../worlds/work-queue/teaching/ladder.ts';
 import { OpenScenarioButton } from '../lessons/parts/OpenScenarioButton.tsx';
 import styles from '../lessons/parts/parts.module.css';
 import { runBatch } from '../lessons/runBatch.ts';

@@ -1,17 +1,17 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
-import type { GradedTestCase } from '../../grader/gradeVersion.ts';
-import { allowCode } from '../../state/allowedCodeStore.ts';
-import { releaseCode } from '../../state/heldCode.ts';
-import { useParticipant } from '../../state/liveSession.ts';
-import { Button, cx, StatusIcon } from '../../ui/index.ts';
-import { renderInlineCode } from '../../ui/inlineCode.tsx';
+import type { GradedTestCase } from '#runs/grader/gradeVersion.ts';
 import {
   type Exercise,
   getFunctionBody,
   getRuleVersions,
   type RuleVersion,
   withStopAtFailure,
-} from '../../worlds/shared/exercises/exercise.ts';
+} from '#worlds/common/exercises/exercise.ts';
+import { allowCode } from '../../state/allowedCodeStore.ts';
+import { releaseCode } from '../../state/heldCode.ts';
+import { useParticipant } from '../../state/liveSession.ts';
+import { Button, cx, StatusIcon } from '../../ui/index.ts';
+import { renderInlineCode } from '../../ui/inlineCode.tsx';
 import { useLessonHost } from '../lessons/lessonContext.ts';
 import { usePlan } from '../lessons/planContext.ts';
 import { RUN_CHECKS_LABEL, useStepTask } from '../lessons/stepTask.ts';

@@ -1,13 +1,9 @@
 import { useEffect, useMemo, useState } from 'react';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { POLICY_BENCHMARK_MS, type PolicyBenchmark, policyBenchmarks } from '#worlds/load-balancing/teaching/days.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
 import { usePreset } from '../../state/useCatalogue.ts';
 import { cx } from '../../ui/index.ts';
-import {
-  POLICY_BENCHMARK_MS,
-  type PolicyBenchmark,
-  policyBenchmarks,
-} from '../../worlds/distribution/teaching/days.ts';
 import styles from '../lessons/parts/parts.module.css';
 import { type PolicyRun, runPolicies } from '../lessons/policies.ts';
 import { SavedRuleRun } from './lazyExercises.ts';

@@ -1,6 +1,6 @@
+import { type Exercise, withStopAtFailure } from '#worlds/common/exercises/exercise.ts';
 import { allowCode } from '../../state/allowedCodeStore.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
-import { type Exercise, withStopAtFailure } from '../../worlds/shared/exercises/exercise.ts';
 import { useLessonHost } from '../lessons/lessonContext.ts';
 import { CheckList } from './CheckList.tsx';
 import { useGrading } from './useGrading.ts';

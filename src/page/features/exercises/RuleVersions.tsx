@@ -1,5 +1,5 @@
+import type { Exercise } from '#worlds/common/exercises/exercise.ts';
 import { saveFile } from '../../state/saveFile.ts';
-import type { Exercise } from '../../worlds/shared/exercises/exercise.ts';
 import { UnsavedText } from '../versions/UnsavedText.tsx';
 import { Versions } from '../versions/Versions.tsx';
 import { getRuleDraft, replaceRule } from './savedRule.ts';

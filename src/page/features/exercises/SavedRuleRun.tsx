@@ -1,9 +1,9 @@
 import { type ReactNode, useEffect, useState } from 'react';
-import type { SweepLine } from '../../analysis/sweep.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { SweepLine } from '#runs/analysis/sweep.ts';
+import { exercises } from '#worlds/registry/exercises.ts';
 import { allowCode } from '../../state/allowedCodeStore.ts';
 import { useIsCodeHeld } from '../../state/heldCode.ts';
-import { exercises } from '../../worlds/registry/exercises.ts';
 import { runBatch } from '../lessons/runBatch.ts';
 import { runCode } from './runCode.ts';
 import { useRuleCode } from './savedRule.ts';

@@ -1,11 +1,11 @@
 import { useEffect, useRef, useState } from 'react';
-import { FAULT_KIND_LABELS } from '../../analysis/randomFaults.ts';
-import type { BrokenRun, StressTestProgress } from '../../grader/messages.ts';
-import type { CodeError } from '../../grader/ruleCodeError.ts';
+import { FAULT_KIND_LABELS } from '#runs/analysis/randomFaults.ts';
+import type { BrokenRun, StressTestProgress } from '#runs/grader/messages.ts';
+import type { CodeError } from '#runs/grader/ruleCodeError.ts';
+import { type Exercise, withStopAtFailure } from '#worlds/common/exercises/exercise.ts';
 import { allowCode } from '../../state/allowedCodeStore.ts';
 import { useParticipant } from '../../state/liveSession.ts';
 import { Button, PlayIcon } from '../../ui/index.ts';
-import { type Exercise, withStopAtFailure } from '../../worlds/shared/exercises/exercise.ts';
 import { useLessonHost } from '../lessons/lessonContext.ts';
 import { useStepTask } from '../lessons/stepTask.ts';
 import styles from './CodeExercise.module.css';

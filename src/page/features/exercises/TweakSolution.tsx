@@ -1,6 +1,6 @@
 import { useState } from 'react';
+import type { Exercise } from '#worlds/common/exercises/exercise.ts';
 import { Button } from '../../ui/index.ts';
-import type { Exercise } from '../../worlds/shared/exercises/exercise.ts';
 import styles from './MultipleChoice.module.css';
 import { RuleChecks } from './RuleChecks.tsx';
 

@@ -1,8 +1,8 @@
-import type { GradedTestCase } from '../../grader/gradeVersion.ts';
-import type { Session } from '../../playback/session.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { GradedTestCase } from '#runs/grader/gradeVersion.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { Exercise } from '#worlds/common/exercises/exercise.ts';
 import { allowCode } from '../../state/allowedCodeStore.ts';
-import type { Exercise } from '../../worlds/shared/exercises/exercise.ts';
 import { isSameRun, rerecordRule } from './ruleRecording.ts';
 
 /** The id of the exercise test case that the scenario shows, whatever its code. */

@@ -1,5 +1,5 @@
-import type { VersionWorkerResponse } from '../../grader/browserWorker.ts';
-import type { GradedTestCase, GradeVersionRequest } from '../../grader/gradeVersion.ts';
+import type { VersionWorkerResponse } from '#runs/grader/browserWorker.ts';
+import type { GradedTestCase, GradeVersionRequest } from '#runs/grader/gradeVersion.ts';
 import { createWorkerClient } from '../../ui/workerClient.ts';
 import { startWorker } from '../../workers/startWorker.ts';
 
@@ -31,7 +31,7 @@ export function gradeInWorker(request: GradeVersionRequest, onEvent: Listener): 
 
 function gradeOnMainThread(request: GradeVersionRequest, onEvent: Listener): () => void {
   let isCancelled = false;
-  import('../../grader/gradeVersion.ts').then(
+  import('#runs/grader/gradeVersion.ts').then(
     ({ gradeVersion }) => {
       for (const testCase of gradeVersion(request)) if (!isCancelled) onEvent({ kind: 'graded', testCase });
       if (!isCancelled) onEvent({ kind: 'finished' });

@@ -1,7 +1,7 @@
-import type { Session } from '../../playback/session.ts';
-import type { RecordedRule, Scenario } from '../../simulation/scenarios/types.ts';
+import type { RecordedRule, Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { Session } from '#runs/playback/session.ts';
+import { exercises } from '#worlds/registry/exercises.ts';
 import { isCodeAllowed } from '../../state/allowedCodeStore.ts';
-import { exercises } from '../../worlds/registry/exercises.ts';
 import { runCode } from './runCode.ts';
 
 /** Everything except the rule that determines a run. Recorded decisions are valid for one key only. */

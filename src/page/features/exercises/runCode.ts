@@ -1,6 +1,6 @@
-import type { FromCodeWorker, ToCodeWorker } from '../../grader/codeWorker.ts';
-import type { CodeEvent, CodeRequest } from '../../grader/messages.ts';
-import type { CodeError } from '../../grader/ruleCodeError.ts';
+import type { FromCodeWorker, ToCodeWorker } from '#runs/grader/codeWorker.ts';
+import type { CodeEvent, CodeRequest } from '#runs/grader/messages.ts';
+import type { CodeError } from '#runs/grader/ruleCodeError.ts';
 import { createWorkerClient } from '../../ui/workerClient.ts';
 import { startWorker } from '../../workers/startWorker.ts';
 
@@ -104,8 +104,8 @@ function runOnMainThread(request: CodeRequest, onEvent: Listener): () => void {
   let isCancelled = false;
   const run = async () => {
     const [{ handleCodeRequest }, { fetchEngine }] = await Promise.all([
-      import('../../grader/codeRunner.ts'),
-      import('../../grader/engine.ts'),
+      import('#runs/grader/codeRunner.ts'),
+      import('#runs/grader/engine.ts'),
     ]);
     for await (const event of handleCodeRequest(request, await fetchEngine())) {
       if (isCancelled) return;

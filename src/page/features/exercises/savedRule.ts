@@ -1,10 +1,10 @@
 import { useState } from 'react';
+import type { Exercise } from '#worlds/common/exercises/exercise.ts';
 import { releaseCode } from '../../state/heldCode.ts';
 import { reportWork, saveWork } from '../../state/savedWork.ts';
 import { readStored, useStored } from '../../state/storage.ts';
 import { getDraft } from '../../state/texts/draft.ts';
 import { getRuleKey } from '../../state/texts/textKeys.ts';
-import type { Exercise } from '../../worlds/shared/exercises/exercise.ts';
 
 /** The stored state of an exercise, besides its code. */
 type SavedRule = {

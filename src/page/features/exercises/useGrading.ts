@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useState } from 'react';
-import type { GradedTestCase } from '../../grader/gradeVersion.ts';
-import type { CodeError } from '../../grader/ruleCodeError.ts';
-import type { Exercise, Hint } from '../../worlds/shared/exercises/exercise.ts';
+import type { GradedTestCase } from '#runs/grader/gradeVersion.ts';
+import type { CodeError } from '#runs/grader/ruleCodeError.ts';
+import type { Exercise, Hint } from '#worlds/common/exercises/exercise.ts';
 import { runCode } from './runCode.ts';
 
 const DEBOUNCE_MS = 300;

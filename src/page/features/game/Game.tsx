@@ -1,7 +1,7 @@
 import { type CSSProperties, useEffect } from 'react';
-import type { Session } from '../../playback/session.ts';
-import { isOnCall } from '../../simulation/scenarios/onCall.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { isRoundOver } from '../../state/gameRound.ts';
 import { useParticipant } from '../../state/liveSession.ts';
 import { Button, CloseIcon, cx, IconButton, PlayIcon, ShareIcon } from '../../ui/index.ts';

@@ -1,6 +1,6 @@
-import type { SessionState } from '../../playback/types.ts';
-import { hashText32 } from '../../simulation/kernel/mix32.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { hashText32 } from '#engine/simulation/kernel/mix32.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { getJobCount, getRoundParams } from '../../state/gameRound.ts';
 
 const isManualAssignment = ({ do: verb }: { readonly do: string }): boolean => verb === 'assign';

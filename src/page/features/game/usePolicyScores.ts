@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent, useState } from 'react';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { runPolicies } from '../lessons/policies.ts';
 import { toScoreSeconds, withoutAssignments } from './round.ts';
 

@@ -1,6 +1,6 @@
 import { useEffect, useMemo } from 'react';
-import { collectScores } from '../../live-protocol/submissions.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { collectScores } from '#runs/live-protocol/submissions.ts';
 import type { RoomTallies, ShownGame } from '../lessons/tallies.ts';
 import { getRoundKey, withSizesShown } from './round.ts';
 import { usePolicyScores } from './usePolicyScores.ts';

@@ -1,6 +1,6 @@
-import type { LessonPath } from '../../curriculum/lessonPath.ts';
-import type { ProgramStep } from '../../curriculum/step.ts';
-import type { ProgramId } from '../../simulation/programs/programId.ts';
+import type { LessonPath } from '#engine/curriculum/lessonPath.ts';
+import type { ProgramStep } from '#engine/curriculum/step.ts';
+import type { ProgramId } from '#engine/simulation/programs/programId.ts';
 
 export const listBuildSteps = ({ main }: LessonPath): readonly ProgramStep[] =>
   main.flatMap(({ step }) => (step.kind === 'program' && step.task === 'build' ? [step] : []));

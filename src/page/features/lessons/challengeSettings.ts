@@ -1,16 +1,16 @@
+import { isObject } from '#common/utils/values.ts';
 import {
   type Challenge,
   type ChallengeGoal,
   type ChosenSettings,
   createGoalScenario,
   createTestScenario,
-} from '../../curriculum/challenge.ts';
-import { checkScenario } from '../../simulation/scenarios/schema.ts';
-import type { Json, Scenario } from '../../simulation/scenarios/types.ts';
+} from '#engine/curriculum/challenge.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import type { Json, Scenario } from '#engine/simulation/scenarios/types.ts';
 import { getCatalogue, getLoadedPreset } from '../../state/catalogues.ts';
 import { saveWork } from '../../state/savedWork.ts';
 import { readStored, useStored, writeStored } from '../../state/storage.ts';
-import { isObject } from '../../utils/values.ts';
 
 const getStorageKey = ({ lesson }: Pick<Challenge, 'lesson'>) => `lockstep.chosen.${lesson}`;
 const isChosenSettings = (value: unknown): value is ChosenSettings => isObject(value);

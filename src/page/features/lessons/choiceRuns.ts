@@ -1,5 +1,5 @@
-import { type Choice, type ChoiceOption, getOptions } from '../../curriculum/choice.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { type Choice, type ChoiceOption, getOptions } from '#engine/curriculum/choice.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import type { VerdictRule } from '../../state/runProgress.ts';
 import { differsFromBaseline } from '../../state/scenarioChanges.ts';
 import { getWrongFixScenario } from './stepRun.ts';

@@ -1,11 +1,11 @@
-import type { Goal, MissReason } from '../../curriculum/goal.ts';
-import { isRunConditionMet, type ViewedRun } from '../../playback/runCondition.ts';
-import { msToMicros } from '../../simulation/kernel/time.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import { getAddedCommands } from '../../simulation/scenarios/baseline.ts';
-import type { JsonObject } from '../../simulation/scenarios/json.ts';
-import { isStep } from '../../simulation/scenarios/stageActions.ts';
-import type { Scenario, World } from '../../simulation/scenarios/types.ts';
+import type { Goal, MissReason } from '#engine/curriculum/goal.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { getAddedCommands } from '#engine/simulation/scenarios/baseline.ts';
+import type { JsonObject } from '#engine/simulation/scenarios/json.ts';
+import { isStep } from '#engine/simulation/scenarios/stageActions.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import { isRunConditionMet, type ViewedRun } from '#runs/playback/runCondition.ts';
 import type { VerdictRule } from '../../state/runProgress.ts';
 import { differsFromBaseline } from '../../state/scenarioChanges.ts';
 

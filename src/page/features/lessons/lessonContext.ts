@@ -1,8 +1,8 @@
 import { createContext, type ReactNode, useContext } from 'react';
-import type { Challenge } from '../../curriculum/challenge.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import type { StageChoice } from '../../simulation/scenarios/linkFormat.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { Challenge } from '#engine/curriculum/challenge.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { StageChoice } from '#engine/simulation/scenarios/linkFormat.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 
 export type TextFieldProps = { readonly id: string; readonly children?: ReactNode };
 export type ExerciseProps = {

@@ -1,9 +1,9 @@
-import type { Lesson } from '../../curriculum/lesson.ts';
-import type { WorkshopContent } from '../../curriculum/workshop.ts';
+import type { Lesson } from '#engine/curriculum/lesson.ts';
+import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
+import { lessons } from '#worlds/registry/lessons.ts';
+import { getLoaders } from '#worlds/registry/loaders.ts';
 import { loadCatalogue } from '../../state/catalogues.ts';
 import { type LazyModule, lazyModule } from '../../ui/index.ts';
-import { lessons } from '../../worlds/registry/lessons.ts';
-import { getLoaders } from '../../worlds/registry/loaders.ts';
 
 const stepModules = new WeakMap<Lesson, LazyModule<WorkshopContent>>(
   lessons.map((lesson) => [

@@ -1,4 +1,4 @@
-import type { Plan } from '../../curriculum/plan.ts';
+import type { Plan } from '#engine/curriculum/plan.ts';
 
 export const LANGUAGE_OPTIONS = [
   { value: 'typescript', label: 'TypeScript' },

@@ -1,7 +1,7 @@
-import type { MetricResults } from '../../simulation/scenarios/runResult.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { MetricResults } from '#engine/simulation/scenarios/runResult.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { MetricId } from '#worlds/registry/metricIds.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
-import type { MetricId } from '../../worlds/registry/metricIds.ts';
 import { runBatch } from './runBatch.ts';
 
 /** One dispatch policy's metrics for a scenario. */

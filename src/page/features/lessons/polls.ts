@@ -1,7 +1,7 @@
-import { type Choice, getOptions } from '../../curriculum/choice.ts';
-import type { Goal } from '../../curriculum/goal.ts';
-import type { Step } from '../../curriculum/step.ts';
-import type { Poll } from '../../live-protocol/messages.ts';
+import { type Choice, getOptions } from '#engine/curriculum/choice.ts';
+import type { Goal } from '#engine/curriculum/goal.ts';
+import type { Step } from '#engine/curriculum/step.ts';
+import type { Poll } from '#runs/live-protocol/messages.ts';
 import { getQuestionId } from '../../state/answerKeys.ts';
 
 /** A goal's only answer. */

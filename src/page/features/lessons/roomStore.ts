@@ -1,6 +1,6 @@
 import { type ComponentType, useLayoutEffect } from 'react';
 import { create } from 'zustand';
-import type { AnswerOption, Scenario } from '../../simulation/scenarios/types.ts';
+import type { AnswerOption, Scenario } from '#engine/simulation/scenarios/types.ts';
 import type { RoomTallies } from './tallies.ts';
 
 export type RoomAnswersProps = {

@@ -1,6 +1,6 @@
-import { type AnalysisWorker, runSweep } from '../../analysis/pool.ts';
-import type { SweepLine } from '../../analysis/sweep.ts';
-import type { Parameters, Scenario } from '../../simulation/scenarios/types.ts';
+import type { Parameters, Scenario } from '#engine/simulation/scenarios/types.ts';
+import { type AnalysisWorker, runSweep } from '#runs/analysis/pool.ts';
+import type { SweepLine } from '#runs/analysis/sweep.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
 import { checkForNewVersion } from '../../ui/index.ts';
 import { WORKER_LOAD_FAILURE } from '../../ui/workerClient.ts';
@@ -11,7 +11,7 @@ export type RunVariation = { readonly seed: number; readonly vary: Parameters };
 
 /** Runs jobs on this thread. Imported on demand, because it depends on every world. */
 function createFallbackWorker(): AnalysisWorker {
-  const local = import('../../analysis/localWorker.ts').then(({ createLocalWorker }) =>
+  const local = import('#runs/analysis/localWorker.ts').then(({ createLocalWorker }) =>
     createLocalWorker(getLoadedWorld),
   );
   const whenLoaded = (use: (worker: AnalysisWorker) => void) => void local.then(use, () => {});

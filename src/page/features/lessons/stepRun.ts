@@ -1,17 +1,17 @@
 import { useMemo } from 'react';
-import { getWrongFixInput, type WrongFix } from '../../curriculum/choice.ts';
-import { type Goal, getGoalInput } from '../../curriculum/goal.ts';
-import { getPreviewInput, type Preview } from '../../curriculum/preview.ts';
-import type { StepRun } from '../../curriculum/step.ts';
-import { type Catalogue, findPreset } from '../../simulation/scenarios/catalogue.ts';
-import type { JsonObject } from '../../simulation/scenarios/json.ts';
-import { checkScenario } from '../../simulation/scenarios/schema.ts';
-import type { Checked, Scenario } from '../../simulation/scenarios/types.ts';
-import { accept } from '../../simulation/scenarios/validation.ts';
+import { getWrongFixInput, type WrongFix } from '#engine/curriculum/choice.ts';
+import { type Goal, getGoalInput } from '#engine/curriculum/goal.ts';
+import { getPreviewInput, type Preview } from '#engine/curriculum/preview.ts';
+import type { StepRun } from '#engine/curriculum/step.ts';
+import { type Catalogue, findPreset } from '#engine/simulation/scenarios/catalogue.ts';
+import type { JsonObject } from '#engine/simulation/scenarios/json.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import type { Checked, Scenario } from '#engine/simulation/scenarios/types.ts';
+import { accept } from '#engine/simulation/scenarios/validation.ts';
+import { getWorldIdFromInput } from '#worlds/registry/inputWorld.ts';
+import { getWorldIdOfPreset } from '#worlds/registry/worldIndex.ts';
 import { getCatalogue, loadCatalogue } from '../../state/catalogues.ts';
 import { useCatalogue } from '../../state/useCatalogue.ts';
-import { getWorldIdFromInput } from '../../worlds/registry/inputWorld.ts';
-import { getWorldIdOfPreset } from '../../worlds/registry/worldIndex.ts';
 
 /** A custom run as input for scenario validation. */
 const toScenarioInput = (own: JsonObject): JsonObject => ({ format: 1, ...own });

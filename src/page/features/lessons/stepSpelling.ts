@@ -1,7 +1,7 @@
-import type { Step } from '../../curriculum/step.ts';
-import { spellInCSharp } from '../../grader/programs/csharpNames.ts';
-import { listProgramIds } from '../../worlds/registry/programIds.ts';
-import { getWorldIdOfPreset } from '../../worlds/registry/worldIndex.ts';
+import type { Step } from '#engine/curriculum/step.ts';
+import { spellInCSharp } from '#runs/grader/programs/csharpNames.ts';
+import { listProgramIds } from '#worlds/registry/programIds.ts';
+import { getWorldIdOfPreset } from '#worlds/registry/worldIndex.ts';
 import { usePlan } from './planContext.ts';
 
 /** A step's markup with the C# names of its program, or else of its workshop's. */

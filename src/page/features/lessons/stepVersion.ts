@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
-import { getAddedCommands } from '../../simulation/scenarios/baseline.ts';
-import { getStageActions } from '../../simulation/scenarios/stageActions.ts';
-import type { Scenario, ScenarioEntry } from '../../simulation/scenarios/types.ts';
+import { getAddedCommands } from '#engine/simulation/scenarios/baseline.ts';
+import { getStageActions } from '#engine/simulation/scenarios/stageActions.ts';
+import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
 import { differsFromBaseline } from '../../state/scenarioChanges.ts';
 import { useSession } from '../session/useSession.ts';

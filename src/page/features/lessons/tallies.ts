@@ -1,4 +1,4 @@
-import type { Poll, Submission } from '../../live-protocol/messages.ts';
+import type { Poll, Submission } from '#runs/live-protocol/messages.ts';
 
 /* What a live room's phones report besides their bets: a game's scores, and the values tried at a goal. */
 

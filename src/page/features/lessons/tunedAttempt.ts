@@ -1,6 +1,6 @@
-import type { Goal } from '../../curriculum/goal.ts';
-import { getStageActions } from '../../simulation/scenarios/stageActions.ts';
-import type { World } from '../../simulation/scenarios/types.ts';
+import type { Goal } from '#engine/curriculum/goal.ts';
+import { getStageActions } from '#engine/simulation/scenarios/stageActions.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
 import type { VerdictMoment } from '../session/playToVerdict.ts';
 
 export type JudgedFigure = { readonly figure: string; readonly value: number | undefined; readonly isMet: boolean };

@@ -1,8 +1,8 @@
 import { type CSSProperties, useState } from 'react';
 import { useStore } from 'zustand';
-import { countPassed } from '../../live-protocol/submissions.ts';
+import { countPassed } from '#runs/live-protocol/submissions.ts';
+import { programList } from '#worlds/registry/workshops/programList.prepared.ts';
 import { Button, Dialog } from '../../ui/index.ts';
-import { programList } from '../../worlds/registry/workshops/programList.prepared.ts';
 import { ProgramScores } from '../presenter/Scoreboard.tsx';
 import styles from './LevelCounts.module.css';
 import { useClient } from './presenterComponents.tsx';

@@ -1,5 +1,5 @@
-import type { PresenterVotes } from '../../live-protocol/messages.ts';
-import type { CastVoteQuestion } from '../../worlds/replicated-queue/model/protocol/rules.ts';
+import type { PresenterVotes } from '#runs/live-protocol/messages.ts';
+import type { CastVoteQuestion } from '#worlds/raft/model/protocol/rules.ts';
 import { VoteCard } from './votes/VoteCard.tsx';
 
 /** The server assigned to a participant. */

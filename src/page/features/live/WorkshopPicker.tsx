@@ -1,6 +1,7 @@
 import { useState } from 'react';
-import type { Lesson } from '../../curriculum/lesson.ts';
-import { getPlanKeys, PLAN_LENGTHS, type Plan, parsePlan } from '../../curriculum/plan.ts';
+import type { Lesson } from '#engine/curriculum/lesson.ts';
+import { getPlanKeys, PLAN_LENGTHS, type Plan, parsePlan } from '#engine/curriculum/plan.ts';
+import { lessons } from '#worlds/registry/lessons.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
 import { parseRoute, to } from '../../state/route.ts';
 import {
@@ -10,7 +11,6 @@ import {
   parseWorkshopAddress,
 } from '../../state/workshopAddress.ts';
 import { Button, Select } from '../../ui/index.ts';
-import { lessons } from '../../worlds/registry/lessons.ts';
 import { LANGUAGE_OPTIONS, toPlanLanguage } from '../lessons/planOptions.ts';
 import { LaptopCheck } from '../package/LaptopCheck.tsx';
 import { NO_CLOCK } from '../presenter/lessonClock.ts';

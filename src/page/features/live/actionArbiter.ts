@@ -1,7 +1,7 @@
-import { type RemoteAction, unpackGesture } from '../../live-protocol/messages.ts';
-import type { Session } from '../../playback/session.ts';
-import { findArmed } from '../../playback/waitingButtons.ts';
-import type { Command } from '../../simulation/kernel/types.ts';
+import type { Command } from '#engine/simulation/kernel/types.ts';
+import { type RemoteAction, unpackGesture } from '#runs/live-protocol/messages.ts';
+import type { Session } from '#runs/playback/session.ts';
+import { findArmed } from '#runs/playback/waitingButtons.ts';
 import { describeParticipantAction } from '../controls/actionDescriptions.ts';
 import { PRESENTER_NAME } from './actors.ts';
 import { findWaitingButton } from './armedButtons.ts';

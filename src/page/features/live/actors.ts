@@ -1,8 +1,8 @@
-import type { Actors } from '../../live-protocol/messages.ts';
-import { getEntryMicros } from '../../playback/editableScenario.ts';
-import type { SessionState } from '../../playback/types.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { Actors } from '#runs/live-protocol/messages.ts';
+import { getEntryMicros } from '#runs/playback/editableScenario.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 
 /* A link doesn't say who performed its actions, so the presenter sends that beside it. */
 

@@ -1,8 +1,8 @@
-import type { ArmedButtons, RemoteAction } from '../../live-protocol/messages.ts';
-import type { ArmedButton, SessionState } from '../../playback/types.ts';
-import { findArmed } from '../../playback/waitingButtons.ts';
+import type { ArmedButtons, RemoteAction } from '#runs/live-protocol/messages.ts';
+import type { ArmedButton, SessionState } from '#runs/playback/types.ts';
+import { findArmed } from '#runs/playback/waitingButtons.ts';
+import type { PlaygroundButton } from '#worlds/common/picture/setup.ts';
 import { getPlayground } from '../../state/worldModules.ts';
-import type { PlaygroundButton } from '../../worlds/shared/picture/setup.ts';
 import { isButtonShown } from '../session/actions.ts';
 import { PRESENTER_NAME } from './actors.ts';
 

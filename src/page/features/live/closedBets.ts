@@ -5,8 +5,8 @@ import {
   type PresenterLocation,
   type Submission,
   type Submissions,
-} from '../../live-protocol/messages.ts';
-import { countAnswers } from '../../live-protocol/submissions.ts';
+} from '#runs/live-protocol/messages.ts';
+import { countAnswers } from '#runs/live-protocol/submissions.ts';
 import { getOpenPoll } from './openPoll.ts';
 
 /*

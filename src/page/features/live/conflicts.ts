@@ -1,9 +1,9 @@
-import { getResolvedCommands } from '../../playback/folds.ts';
-import type { SessionState } from '../../playback/types.ts';
-import type { Command, Micros } from '../../simulation/kernel/types.ts';
-import { getRowParameters } from '../../simulation/scenarios/fixRows.ts';
-import { sortedJson } from '../../simulation/scenarios/json.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { Command, Micros } from '#engine/simulation/kernel/types.ts';
+import { getRowParameters } from '#engine/simulation/scenarios/fixRows.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { getResolvedCommands } from '#runs/playback/folds.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { getPlayground } from '../../state/worldModules.ts';
 
 /*

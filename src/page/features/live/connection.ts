@@ -1,8 +1,8 @@
-import { BUILD_HEADER, UNKNOWN_SESSION_HEADER } from '../../live-protocol/headers.ts';
-import type { ParticipantReply, SessionUpdate } from '../../live-protocol/messages.ts';
+import { beginWork, trackWork } from '#common/utils/pendingWork.ts';
+import { BUILD_HEADER, UNKNOWN_SESSION_HEADER } from '#runs/live-protocol/headers.ts';
+import type { ParticipantReply, SessionUpdate } from '#runs/live-protocol/messages.ts';
 import { RELOAD_TIMEOUT_MS, reloadPage } from '../../ui/reloadPage.ts';
 import { sleep } from '../../ui/sleep.ts';
-import { beginWork, trackWork } from '../../utils/pendingWork.ts';
 import { createBuildCheck } from './buildCheck.ts';
 import { sendHedged } from './hedgedRequest.ts';
 

@@ -1,8 +1,9 @@
 import type { StoreApi } from 'zustand';
-import { stageIds } from '../../curriculum/lesson.ts';
-import type { Plan } from '../../curriculum/plan.ts';
-import { findSubmittedProgram } from '../../live-protocol/submissions.ts';
-import type { Session } from '../../playback/session.ts';
+import { stageIds } from '#engine/curriculum/lesson.ts';
+import type { Plan } from '#engine/curriculum/plan.ts';
+import { findSubmittedProgram } from '#runs/live-protocol/submissions.ts';
+import type { Session } from '#runs/playback/session.ts';
+import { CAST_VOTE } from '#worlds/raft/model/protocol/rules.ts';
 import type { LiveHost } from '../../state/absoluteUrl.ts';
 import { LOAD_FAILED_NOTICE, loadCatalogue } from '../../state/catalogues.ts';
 import {
@@ -16,7 +17,6 @@ import { createLink, toLessonLink } from '../../state/links.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
 import { to } from '../../state/route.ts';
 import { isFromLink, readLessons } from '../../state/savedLessons.ts';
-import { CAST_VOTE } from '../../worlds/replicated-queue/model/protocol/rules.ts';
 import { openCard } from '../authoring/lessons/customCards.ts';
 import type { LiveNotes } from '../presenter/notesContext.ts';
 import type { ProgramInNotes } from '../presenter/notesProtocol.ts';

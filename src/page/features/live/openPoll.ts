@@ -1,4 +1,4 @@
-import type { Poll, PresenterLocation } from '../../live-protocol/messages.ts';
+import type { Poll, PresenterLocation } from '#runs/live-protocol/messages.ts';
 
 /** The presenter's poll while it takes answers: a goal until the projector's run starts, and a choice until its first option runs. */
 export function getOpenPoll(place: PresenterLocation | undefined): Poll | undefined {

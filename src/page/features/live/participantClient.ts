@@ -1,7 +1,14 @@
 import { createStore, type StoreApi } from 'zustand';
 import { shallow } from 'zustand/vanilla/shallow';
-import { PLAYGROUND_STEP_ID } from '../../curriculum/lesson.ts';
-import { LIVE_LIMITS } from '../../live-protocol/limits.ts';
+import { isObject } from '#common/utils/values.ts';
+import { PLAYGROUND_STEP_ID } from '#engine/curriculum/lesson.ts';
+import type { Command } from '#engine/simulation/kernel/types.ts';
+import { formatCardSubject, parseCardSubject } from '#engine/simulation/scenarios/cardSubject.ts';
+import type { OpenedLink } from '#engine/simulation/scenarios/linkFormat.ts';
+import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
+import { isSameScenario } from '#engine/simulation/scenarios/scenario.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { LIVE_LIMITS } from '#runs/live-protocol/limits.ts';
 import type {
   Actors,
   ArmedButtons,
@@ -18,22 +25,16 @@ import type {
   Submission,
   SubmissionChange,
   SubmittedProgram,
-} from '../../live-protocol/messages.ts';
-import { DARE_ID_PATTERN, packGesture } from '../../live-protocol/messages.ts';
-import { applyChange, EMPTY_SUBMISSION, findSubmittedProgram } from '../../live-protocol/submissions.ts';
-import { getComparison } from '../../playback/comparison.ts';
-import { type EditableScenario, getEntryMicros } from '../../playback/editableScenario.ts';
-import { followPresenter } from '../../playback/followPresenter.ts';
-import { startFrameLoop } from '../../playback/frameLoop.ts';
-import { toPlaygroundState } from '../../playback/playground.ts';
-import type { RemoteControl } from '../../playback/remoteControl.ts';
-import type { Session } from '../../playback/session.ts';
-import type { Command } from '../../simulation/kernel/types.ts';
-import { formatCardSubject, parseCardSubject } from '../../simulation/scenarios/cardSubject.ts';
-import type { OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
-import { isPlaygroundPreset } from '../../simulation/scenarios/playgroundPreset.ts';
-import { isSameScenario } from '../../simulation/scenarios/scenario.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+} from '#runs/live-protocol/messages.ts';
+import { DARE_ID_PATTERN, packGesture } from '#runs/live-protocol/messages.ts';
+import { applyChange, EMPTY_SUBMISSION, findSubmittedProgram } from '#runs/live-protocol/submissions.ts';
+import { getComparison } from '#runs/playback/comparison.ts';
+import { type EditableScenario, getEntryMicros } from '#runs/playback/editableScenario.ts';
+import { followPresenter } from '#runs/playback/followPresenter.ts';
+import { startFrameLoop } from '#runs/playback/frameLoop.ts';
+import { toPlaygroundState } from '#runs/playback/playground.ts';
+import type { RemoteControl } from '#runs/playback/remoteControl.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { getLoadedPreset, getLoadedWorld } from '../../state/catalogues.ts';
 import { isRound } from '../../state/gameRound.ts';
 import {
@@ -55,7 +56,6 @@ import { lazyModule } from '../../ui/index.ts';
 import { reloadPage } from '../../ui/reloadPage.ts';
 import { retryWithBackoff } from '../../ui/retryWithBackoff.ts';
 import { sleep } from '../../ui/sleep.ts';
-import { isObject } from '../../utils/values.ts';
 import { getSettingKey } from '../lessons/tallies.ts';
 import { getQuestionKey } from '../room/questionKey.ts';
 import { openCard } from '../session/cards/openCard.ts';

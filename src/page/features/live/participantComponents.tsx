@@ -1,11 +1,11 @@
 import { createContext, type ReactNode, useContext, useEffect, useReducer, useState } from 'react';
 import { useStore } from 'zustand';
-import { PLAYGROUND_STEP_ID } from '../../curriculum/lesson.ts';
-import { LIVE_LIMITS } from '../../live-protocol/limits.ts';
-import { toSingleLine } from '../../live-protocol/messages.ts';
-import { findSubmittedProgram } from '../../live-protocol/submissions.ts';
-import { formatAddress } from '../../simulation/kernel/addresses.ts';
-import { invariant } from '../../simulation/kernel/invariant.ts';
+import { PLAYGROUND_STEP_ID } from '#engine/curriculum/lesson.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import { invariant } from '#engine/simulation/kernel/invariant.ts';
+import { LIVE_LIMITS } from '#runs/live-protocol/limits.ts';
+import { toSingleLine } from '#runs/live-protocol/messages.ts';
+import { findSubmittedProgram } from '#runs/live-protocol/submissions.ts';
 import { usePollStore } from '../../state/pollStore.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
 import { useIsUnsaved } from '../../state/storage.ts';

@@ -1,5 +1,7 @@
 import { createStore, type StoreApi } from 'zustand';
 import { shallow } from 'zustand/vanilla/shallow';
+import { formatCardSubject } from '#engine/simulation/scenarios/cardSubject.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import type {
   PresenterClock,
   PresenterLocation,
@@ -8,16 +10,15 @@ import type {
   PresenterView,
   QueuedAction,
   SessionUpdate,
-} from '../../live-protocol/messages.ts';
-import { collectPrograms, collectSentences, countSolvedDares } from '../../live-protocol/submissions.ts';
-import { getComparison } from '../../playback/comparison.ts';
-import { startFrameLoop } from '../../playback/frameLoop.ts';
-import type { Session } from '../../playback/session.ts';
-import { getSpeedFactor } from '../../playback/slowMotion.ts';
-import { isHolding } from '../../playback/stops.ts';
-import type { SessionState } from '../../playback/types.ts';
-import { formatCardSubject } from '../../simulation/scenarios/cardSubject.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+} from '#runs/live-protocol/messages.ts';
+import { collectPrograms, collectSentences, countSolvedDares } from '#runs/live-protocol/submissions.ts';
+import { getComparison } from '#runs/playback/comparison.ts';
+import { startFrameLoop } from '#runs/playback/frameLoop.ts';
+import type { Session } from '#runs/playback/session.ts';
+import { getSpeedFactor } from '#runs/playback/slowMotion.ts';
+import { isHolding } from '#runs/playback/stops.ts';
+import type { SessionState } from '#runs/playback/types.ts';
+import { exercises } from '#worlds/registry/exercises.ts';
 import { hasBet } from '../../state/bets.ts';
 import { isCustomLessonId } from '../../state/lessonPosition.ts';
 import { openLink } from '../../state/openLink.ts';
@@ -30,7 +31,6 @@ import { useSidePanel } from '../../state/sidePanel/sidePanel.ts';
 import { getSideKeys } from '../../state/viewLink.ts';
 import { reloadPage } from '../../ui/reloadPage.ts';
 import { sleep } from '../../ui/sleep.ts';
-import { exercises } from '../../worlds/registry/exercises.ts';
 import { resetChallengeSettings } from '../lessons/challengeSettings.ts';
 import { isProgramShown } from '../lessons/panelStore.ts';
 import { executeNotesCommand, getNotesUpdate, subscribeToPresentation } from '../presenter/notesChannel.ts';

@@ -1,9 +1,9 @@
 import { createContext, useCallback, useContext, useEffect, useState, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
-import { createAddress } from '../../simulation/kernel/addresses.ts';
-import { invariant } from '../../simulation/kernel/invariant.ts';
-import { getNumberParameter } from '../../simulation/scenarios/parameters.ts';
-import type { AnswerOption } from '../../simulation/scenarios/types.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import { invariant } from '#engine/simulation/kernel/invariant.ts';
+import { getNumberParameter } from '#engine/simulation/scenarios/parameters.ts';
+import type { AnswerOption } from '#engine/simulation/scenarios/types.ts';
 import { JOIN_HELP_HREF } from '../../state/liveSession.ts';
 import { hasBegun } from '../../state/runProgress.ts';
 import { Button, Switch } from '../../ui/index.ts';

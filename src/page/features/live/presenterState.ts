@@ -4,7 +4,7 @@ import type {
   Submission,
   SubmittedProgram,
   TextAnswers,
-} from '../../live-protocol/messages.ts';
+} from '#runs/live-protocol/messages.ts';
 
 export type PresenterState = {
   readonly participantCount: number;

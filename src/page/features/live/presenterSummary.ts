@@ -1,18 +1,18 @@
-import type { Submission } from '../../live-protocol/messages.ts';
+import type { Submission } from '#runs/live-protocol/messages.ts';
 import {
   collectPrograms,
   collectScores,
   collectSentences,
   countPassed,
   countTries,
-} from '../../live-protocol/submissions.ts';
+} from '#runs/live-protocol/submissions.ts';
+import { exercises } from '#worlds/registry/exercises.ts';
+import { lessons } from '#worlds/registry/lessons.ts';
+import { programList } from '#worlds/registry/workshops/programList.prepared.ts';
 import type { LiveHost } from '../../state/absoluteUrl.ts';
 import { toCustomLessonId } from '../../state/lessonPosition.ts';
 import { readLessons } from '../../state/savedLessons.ts';
 import { saveFile } from '../../state/saveFile.ts';
-import { exercises } from '../../worlds/registry/exercises.ts';
-import { lessons } from '../../worlds/registry/lessons.ts';
-import { programList } from '../../worlds/registry/workshops/programList.prepared.ts';
 import { formatLevels, formatScore, isPossibleScore } from '../presenter/scores.ts';
 import {
   getSummaryFileName,

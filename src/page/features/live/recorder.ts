@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { Poll, PresenterRun, SessionUpdate } from '../../live-protocol/messages.ts';
-import { EMPTY_SUBMISSION, mergeSubmissions, splitIntoBatches } from '../../live-protocol/submissions.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { Poll, PresenterRun, SessionUpdate } from '#runs/live-protocol/messages.ts';
+import { EMPTY_SUBMISSION, mergeSubmissions, splitIntoBatches } from '#runs/live-protocol/submissions.ts';
 import { readReleasedSessionLog } from '../../state/migrations/room.ts';
 import type { ShownGame, ShownSetting } from '../lessons/tallies.ts';
 import { addPoll, addQuestion, createRunTracker, runSchema } from '../room/recordedRuns.ts';

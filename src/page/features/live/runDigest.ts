@@ -1,4 +1,4 @@
-import type { Session } from '../../playback/session.ts';
+import type { Session } from '#runs/playback/session.ts';
 
 /**
  * While paused, exposes the event count and the history hash as `data-run` on the root element. Two pages at the same

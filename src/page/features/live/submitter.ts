@@ -3,8 +3,8 @@ import {
   parseSubmissionChange,
   type Submission,
   type SubmissionChange,
-} from '../../live-protocol/messages.ts';
-import { applyChange, EMPTY_SUBMISSION } from '../../live-protocol/submissions.ts';
+} from '#runs/live-protocol/messages.ts';
+import { applyChange, EMPTY_SUBMISSION } from '#runs/live-protocol/submissions.ts';
 import { migrateSubmission } from '../../state/migrations/room.ts';
 import { type DeviceStorage, readRoomValue, writeRoomValue } from './browserStorage.ts';
 import { type LiveConnection, postUntilAnswered } from './connection.ts';

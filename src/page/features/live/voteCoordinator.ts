@@ -1,12 +1,12 @@
-import type { PresenterVotes, RemoteAction } from '../../live-protocol/messages.ts';
-import { answerQuestion, getOpenQuestion } from '../../playback/openQuestion.ts';
-import type { Session } from '../../playback/session.ts';
-import { createAddress, formatAddress } from '../../simulation/kernel/addresses.ts';
-import { getNumberParameter } from '../../simulation/scenarios/parameters.ts';
-import type { RecordedRule } from '../../simulation/scenarios/types.ts';
-import { capitalize, formatList } from '../../utils/text.ts';
-import { CAST_VOTE, type CastVoteQuestion } from '../../worlds/replicated-queue/model/protocol/rules.ts';
-import { getDefaultVote } from '../../worlds/replicated-queue/picture/votes.ts';
+import { capitalize, formatList } from '#common/utils/text.ts';
+import { createAddress, formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import { getNumberParameter } from '#engine/simulation/scenarios/parameters.ts';
+import type { RecordedRule } from '#engine/simulation/scenarios/types.ts';
+import type { PresenterVotes, RemoteAction } from '#runs/live-protocol/messages.ts';
+import { answerQuestion, getOpenQuestion } from '#runs/playback/openQuestion.ts';
+import type { Session } from '#runs/playback/session.ts';
+import { CAST_VOTE, type CastVoteQuestion } from '#worlds/raft/model/protocol/rules.ts';
+import { getDefaultVote } from '#worlds/raft/picture/votes.ts';
 
 /** Longer lists are shortened to two names and a count. */
 const MAX_LISTED_NAMES = 3;

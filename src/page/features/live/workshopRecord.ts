@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { pollSchema, submissionsSchema } from '../../live-protocol/messages.ts';
+import { pollSchema, submissionsSchema } from '#runs/live-protocol/messages.ts';
 import { migrateWorkshopRecord } from '../../state/migrations/room.ts';
 import {
   type AnsweredPoll,

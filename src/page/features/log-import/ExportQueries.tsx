@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { findLogSources, logSources } from '../../log-parser/file/logSources.ts';
+import { findLogSources, logSources } from '#tools/log-parser/file/logSources.ts';
 import { copyText } from '../../ui/clipboard.ts';
 import { Button, Select, StatusLine } from '../../ui/index.ts';
 import styles from './ExportQueries.module.css';

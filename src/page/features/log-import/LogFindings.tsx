@@ -1,10 +1,10 @@
 import { useState } from 'react';
-import { getPageAddress } from '../../failures/pageId.ts';
-import { describeLog } from '../../simulation/log-evidence/describeLog.ts';
-import type { ErrorGroup } from '../../simulation/log-evidence/errorGroup.ts';
-import type { LogFinding } from '../../simulation/log-evidence/finding.ts';
+import { getPageAddress } from '#engine/failures/pageId.ts';
+import { describeLog } from '#engine/simulation/log-evidence/describeLog.ts';
+import type { ErrorGroup } from '#engine/simulation/log-evidence/errorGroup.ts';
+import type { LogFinding } from '#engine/simulation/log-evidence/finding.ts';
+import { failureNames } from '#worlds/registry/failureNames.prepared.ts';
 import { Button } from '../../ui/index.ts';
-import { failureNames } from '../../worlds/registry/failureNames.prepared.ts';
 import styles from './LogFindings.module.css';
 import ReportDialog from './ReportDialog.tsx';
 

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
-import type { ImportResult } from '../../log-parser/index.ts';
-import { asSentence } from '../../simulation/scenarios/validation.ts';
+import { asSentence } from '#engine/simulation/scenarios/validation.ts';
+import type { ImportResult } from '#tools/log-parser/index.ts';
 import type { LogFile } from '../../state/logFile.ts';
 import { useFileDrop } from '../../ui/useFileDrop.ts';
 import { toPastedFiles, usePaste } from '../../ui/usePaste.ts';

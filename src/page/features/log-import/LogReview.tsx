@@ -1,7 +1,12 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
-import { formatMs } from '../../format/duration.ts';
-import { formatCount, formatCounted } from '../../format/format.ts';
-import { describeOtherFiles } from '../../log-parser/formats/omission.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatCount, formatCounted } from '#common/format/format.ts';
+import { capitalize } from '#common/utils/text.ts';
+import type { Catalogue } from '#engine/simulation/scenarios/catalogue.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import type { Checked, Scenario } from '#engine/simulation/scenarios/types.ts';
+import { asSentence } from '#engine/simulation/scenarios/validation.ts';
+import { describeOtherFiles } from '#tools/log-parser/formats/omission.ts';
 import {
   applyPolicy,
   type Column,
@@ -14,17 +19,12 @@ import {
   type ImportQuestion,
   type ImportResult,
   type QueuePolicy,
-} from '../../log-parser/index.ts';
-import { describeScope, getReplayLabel } from '../../log-parser/replayScope.ts';
-import type { Catalogue } from '../../simulation/scenarios/catalogue.ts';
-import { checkScenario } from '../../simulation/scenarios/schema.ts';
-import type { Checked, Scenario } from '../../simulation/scenarios/types.ts';
-import { asSentence } from '../../simulation/scenarios/validation.ts';
+} from '#tools/log-parser/index.ts';
+import { describeScope, getReplayLabel } from '#tools/log-parser/replayScope.ts';
 import { loadCatalogue } from '../../state/catalogues.ts';
 import type { LogFile } from '../../state/logFile.ts';
 import { Button, Dialog, PlayIcon, Select, Switch } from '../../ui/index.ts';
 import { retryWithBackoff } from '../../ui/retryWithBackoff.ts';
-import { capitalize } from '../../utils/text.ts';
 import { type Corrections, NO_CORRECTIONS, useCorrections } from './corrections.ts';
 import { ExportQueries } from './ExportQueries.tsx';
 import styles from './LogImportDialog.module.css';

@@ -1,7 +1,7 @@
 import { useId } from 'react';
-import { describeMaxDelay, getPolicy, type ImportedLog, type QueuePolicy } from '../../log-parser/index.ts';
-import { MAX_ATTEMPTS } from '../../log-parser/replay/settings/attemptLimit.ts';
-import { MAX_BACKOFF_MS } from '../../log-parser/replay/settings/backoff.ts';
+import { describeMaxDelay, getPolicy, type ImportedLog, type QueuePolicy } from '#tools/log-parser/index.ts';
+import { MAX_ATTEMPTS } from '#tools/log-parser/replay/settings/attemptLimit.ts';
+import { MAX_BACKOFF_MS } from '#tools/log-parser/replay/settings/backoff.ts';
 import { NumberField } from '../../ui/index.ts';
 import styles from './LogImportDialog.module.css';
 

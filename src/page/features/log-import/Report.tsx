@@ -1,13 +1,13 @@
 import { type ReactNode, useMemo, useState } from 'react';
-import type { PageId } from '../../failures/failureTexts.ts';
-import { getPageAddress } from '../../failures/pageId.ts';
-import { formatCount } from '../../format/format.ts';
-import { describeLogReport, type ErrorText, type ReportText } from '../../log-parser/report/describeReport.ts';
-import type { LogReport } from '../../log-parser/report/logReport.ts';
-import { shortenError } from '../../log-parser/values/errorMessages.ts';
-import { QUOTING_FIELDS } from '../../simulation/log-evidence/finding.ts';
+import { formatCount } from '#common/format/format.ts';
+import { formatList } from '#common/utils/text.ts';
+import type { PageId } from '#engine/failures/failureTexts.ts';
+import { getPageAddress } from '#engine/failures/pageId.ts';
+import { QUOTING_FIELDS } from '#engine/simulation/log-evidence/finding.ts';
+import { describeLogReport, type ErrorText, type ReportText } from '#tools/log-parser/report/describeReport.ts';
+import type { LogReport } from '#tools/log-parser/report/logReport.ts';
+import { shortenError } from '#tools/log-parser/values/errorMessages.ts';
 import { Button } from '../../ui/index.ts';
-import { formatList } from '../../utils/text.ts';
 import styles from './Report.module.css';
 
 export const REPORT_TITLE = 'What your log shows';

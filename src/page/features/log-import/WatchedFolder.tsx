@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { needsReport } from '../../log-parser/replayScope.ts';
+import { needsReport } from '#tools/log-parser/replayScope.ts';
 import { useFileDialog } from '../../state/fileDialog.ts';
 import type { LogFile } from '../../state/logFile.ts';
 import { LONG_RUN_KEY } from '../../state/longRuns.ts';

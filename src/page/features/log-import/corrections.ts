@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { create } from 'zustand';
-import type { ImportChoices, QueuePolicy } from '../../log-parser/index.ts';
+import type { ImportChoices, QueuePolicy } from '#tools/log-parser/index.ts';
 import type { LogFile } from '../../state/logFile.ts';
 
 /** What the user has told us about one log. */

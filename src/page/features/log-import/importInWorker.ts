@@ -1,4 +1,4 @@
-import { type ImportResult, importLog } from '../../log-parser/index.ts';
+import { type ImportResult, importLog } from '#tools/log-parser/index.ts';
 import { WORKER_LOAD_FAILURE, wrapWebWorker } from '../../ui/workerClient.ts';
 import type { ImportRequest, ImportResponse } from './workerMessages.ts';
 

@@ -1,4 +1,4 @@
-import { importLog } from '../../log-parser/importLog.ts';
+import { importLog } from '#tools/log-parser/importLog.ts';
 import type { ImportRequest, ImportResponse } from './workerMessages.ts';
 
 const respond = (response: ImportResponse) => self.postMessage(response);

@@ -1,8 +1,8 @@
-import type { ImportedLog } from '../../log-parser/index.ts';
-import { getFirstWaits, getZeroWaitShare } from '../../log-parser/replay/settings/firstWaits.ts';
-import { DAY_MS } from '../../simulation/scenarios/commands.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { sum, sumBy } from '../../utils/math.ts';
+import { sum, sumBy } from '#common/utils/math.ts';
+import { DAY_MS } from '#engine/simulation/scenarios/commands.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { ImportedLog } from '#tools/log-parser/index.ts';
+import { getFirstWaits, getZeroWaitShare } from '#tools/log-parser/replay/settings/firstWaits.ts';
 import { runBatch } from '../lessons/runBatch.ts';
 
 /** The mean wait before a job's first attempt, in the log and in a simulation with the inferred settings. */

@@ -1,11 +1,11 @@
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import type { Checked, Scenario } from '#engine/simulation/scenarios/types.ts';
 import {
   createScenarioFromLog,
   formatClockTime,
   type ImportedLog,
   type LogScenarioOptions,
-} from '../../log-parser/index.ts';
-import { checkScenario } from '../../simulation/scenarios/schema.ts';
-import type { Checked, Scenario } from '../../simulation/scenarios/types.ts';
+} from '#tools/log-parser/index.ts';
 import { autoplayRequest } from '../../state/autoplayRequest.ts';
 import { loadCatalogue } from '../../state/catalogues.ts';
 import { rememberLog } from '../../state/importedLogStore.ts';

@@ -1,4 +1,4 @@
-import { isLog, MAX_LOG_BYTES } from '../../log-parser/file/isLog.ts';
+import { isLog, MAX_LOG_BYTES } from '#tools/log-parser/file/isLog.ts';
 import type { LogFile } from '../../state/logFile.ts';
 
 /** Returns the first of the files that is a queue's log and isn't too large, if there is one. */

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { ImportChoices, ImportResult } from '../../log-parser/index.ts';
+import type { ImportChoices, ImportResult } from '#tools/log-parser/index.ts';
 import { importInWorker } from './importInWorker.ts';
 
 type Reading = { readonly bytes: Uint8Array; readonly choices: ImportChoices; readonly result: ImportResult };

@@ -1,4 +1,4 @@
-import type { ImportChoices, ImportResult } from '../../log-parser/index.ts';
+import type { ImportChoices, ImportResult } from '#tools/log-parser/index.ts';
 
 export type ImportRequest = { readonly bytes: Uint8Array; readonly choices: ImportChoices };
 

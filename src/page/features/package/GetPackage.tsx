@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { packageFile } from '../../package/packageFile.prepared.ts';
+import { packageFile } from '#common/package/packageFile.prepared.ts';
 import { areLinksTemporary, getOtherSiteUrl } from '../../state/absoluteUrl.ts';
 import { to } from '../../state/route.ts';
 import { checkForNewVersion, UpdateButton, useNewVersion } from '../../ui/index.ts';

@@ -1,5 +1,5 @@
-import { formatPackageCommand } from '../../package/packageCommand.ts';
-import { workshops } from '../../worlds/registry/workshops/workshops.prepared.ts';
+import { formatPackageCommand } from '#common/package/packageCommand.ts';
+import { workshops } from '#worlds/registry/workshops/workshops.prepared.ts';
 import styles from './LaptopCheck.module.css';
 
 /** Compiles and runs the workshop's C# starter, which takes Node, the package and the .NET SDK. */

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import { formatSpokenTime } from '../../format/spoken.ts';
-import type { SessionState } from '../../playback/types.ts';
+import { formatSpokenTime } from '#common/format/spoken.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { VisuallyHidden } from '../../ui/index.ts';
 import { StepAnnouncer } from '../cards/StepAnnouncer.tsx';
 import { isMoving, subscribeThrottled } from '../session/sessionThrottle.ts';

@@ -1,6 +1,6 @@
 import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
-import type { Session } from '../../playback/session.ts';
-import type { OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
+import type { OpenedLink } from '#engine/simulation/scenarios/linkFormat.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { useLessonPosition, usePlayedCustomLesson } from '../../state/lessonPosition.ts';
 import type { OpenLesson } from '../../state/lessonQuery.ts';
 import { useFollowing } from '../../state/liveSession.ts';

@@ -9,16 +9,17 @@ import {
   useRef,
   useState,
 } from 'react';
-import { PLAYGROUND_STEP_ID } from '../../curriculum/lesson.ts';
-import { canBePlayground } from '../../playback/playground.ts';
-import { afterSeek, createSession, type Session } from '../../playback/session.ts';
-import { msToMicros } from '../../simulation/kernel/time.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import type { LinkView, OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
-import { isPlaygroundPreset } from '../../simulation/scenarios/playgroundPreset.ts';
-import { isSameScenario } from '../../simulation/scenarios/scenario.ts';
-import type { Checked, Scenario } from '../../simulation/scenarios/types.ts';
-import { accept, describeValue, formatAlternatives } from '../../simulation/scenarios/validation.ts';
+import { PLAYGROUND_STEP_ID } from '#engine/curriculum/lesson.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { LinkView, OpenedLink } from '#engine/simulation/scenarios/linkFormat.ts';
+import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
+import { isSameScenario } from '#engine/simulation/scenarios/scenario.ts';
+import type { Checked, Scenario } from '#engine/simulation/scenarios/types.ts';
+import { accept, describeValue, formatAlternatives } from '#engine/simulation/scenarios/validation.ts';
+import { canBePlayground } from '#runs/playback/playground.ts';
+import { afterSeek, createSession, type Session } from '#runs/playback/session.ts';
+import { lessonDefaults } from '#worlds/registry/workshops/lessonDefaults.prepared.ts';
 import { autoplayRequest } from '../../state/autoplayRequest.ts';
 import { isUnanswered } from '../../state/bets.ts';
 import { getLoadedPreset, getLoadedWorld } from '../../state/catalogues.ts';
@@ -39,7 +40,6 @@ import type { UrlContext } from '../../state/urlSync.ts';
 import { getViewKeys, listDareIds } from '../../state/viewLink.ts';
 import { ErrorBoundary, Lazy, lazyComponent, lazyModule, useUpdateForLink } from '../../ui/index.ts';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
-import { lessonDefaults } from '../../worlds/registry/workshops/lessonDefaults.prepared.ts';
 import { showLinkedCard } from '../cards/linkedCard.ts';
 import { counterfactualModule } from '../session/counterfactual/useCounterfactual.ts';
 import { useIsProjected } from '../session/layout/useIsProjected.ts';

@@ -1,6 +1,6 @@
 import { type ReactNode, useCallback } from 'react';
-import type { SessionState } from '../../playback/types.ts';
-import { isOnCall } from '../../simulation/scenarios/onCall.ts';
+import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { hasBet } from '../../state/bets.ts';
 import { isAnswerRevealed } from '../../state/runProgress.ts';
 import { PlainProjectorContext } from '../lessons/projectorContext.ts';

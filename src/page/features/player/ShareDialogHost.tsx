@@ -1,5 +1,5 @@
 import { type Ref, useImperativeHandle, useState } from 'react';
-import type { Session } from '../../playback/session.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { lazyComponent, useCloseOnNavigation } from '../../ui/index.ts';
 
 const ShareDialog = lazyComponent('the share dialog', () => import('../share/ShareDialog.tsx'));

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
-import { isSameScenario } from '../../simulation/scenarios/scenario.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { isSameScenario } from '#engine/simulation/scenarios/scenario.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { parseLessonQuery } from '../../state/lessonQuery.ts';
 import { createLink } from '../../state/links.ts';
 import { openLink } from '../../state/openLink.ts';

@@ -1,4 +1,4 @@
-import type { Session } from '../../playback/session.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
 import { usePanelStore } from '../lessons/panelStore.ts';
 import { tapNthNode } from '../session/actions.ts';

@@ -1,10 +1,10 @@
-import type { WhySubject } from '../../narration/why.ts';
-import { afterSeek, type Session } from '../../playback/session.ts';
-import { msToMicros } from '../../simulation/kernel/time.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import { isProgramRun } from '../../simulation/programs/protocol.ts';
-import { isAddress } from '../../simulation/scenarios/addresses.ts';
-import { MS_PATTERN } from '../../simulation/scenarios/linkFormat.ts';
+import type { WhySubject } from '#engine/narration/why.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { isProgramRun } from '#engine/simulation/programs/protocol.ts';
+import { isAddress } from '#engine/simulation/scenarios/addresses.ts';
+import { MS_PATTERN } from '#engine/simulation/scenarios/linkFormat.ts';
+import { afterSeek, type Session } from '#runs/playback/session.ts';
 import { getPlayground } from '../../state/worldModules.ts';
 import { ask } from '../session/askWhy.ts';
 import { getSelectedSession } from '../session/sides.ts';

@@ -1,5 +1,5 @@
-import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { isListed } from '../../worlds/registry/worldIndex.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { isListed } from '#worlds/registry/worldIndex.ts';
 
 /**
  * The scenario that *Next* opens: the next of its pair, which is usually the fix, or else the next in its world's

@@ -1,4 +1,4 @@
-import { STAGE_VIEWS, type StageView } from '../../simulation/scenarios/stageView.ts';
+import { STAGE_VIEWS, type StageView } from '#engine/simulation/scenarios/stageView.ts';
 
 export type PlayerMode = 'playground' | 'scenario' | 'comparison' | 'text' | 'goal' | 'game' | 'onCall' | 'build';
 

@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect } from 'react';
-import type { Session } from '../../playback/session.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { closeRunAnalysis, closeWhy, discardCard } from '../../state/sidePanel/sidePanel.ts';
 import { setCutPreview } from '../stage/cutPreviewStore.ts';
 

@@ -1,5 +1,5 @@
 import { type RefObject, useCallback, useMemo } from 'react';
-import type { Session } from '../../playback/session.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { useSession } from '../session/useSession.ts';
 import type { ShareDialogHandle } from './ShareDialogHost.tsx';
 import { useFocusManagement } from './useFocusManagement.ts';

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import type { Session } from '../../playback/session.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { useHelpSection } from '../../ui/index.ts';
 import { areSingleKeysEnabled } from '../session/singleKeys.ts';
 import { shortcutHelp } from '../timeline/shortcuts.ts';

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
-import { getComparison } from '../../playback/comparison.ts';
-import { startFrameLoop } from '../../playback/frameLoop.ts';
-import type { Session } from '../../playback/session.ts';
+import { getComparison } from '#runs/playback/comparison.ts';
+import { startFrameLoop } from '#runs/playback/frameLoop.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import { useResumeAfterAnswer } from './useResumeAfterAnswer.ts';
 

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import type { Session } from '../../playback/session.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { sendToPanel, useSidePanel } from '../../state/sidePanel/sidePanel.ts';
 import { useRunAnalysisQuery } from '../session/analysis/useRunAnalysisQuery.ts';
 

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useState } from 'react';
-import { isOnCall } from '../../simulation/scenarios/onCall.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { isRound } from '../../state/gameRound.ts';
 import { useFollowing } from '../../state/liveSession.ts';
 import { useSession, useSessionStore } from '../session/useSession.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { hasBet } from '../../state/bets.ts';
 import { useStepState } from '../../state/lessonPosition.ts';
 import { useFollowing } from '../../state/liveSession.ts';

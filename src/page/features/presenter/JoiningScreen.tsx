@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent } from 'react';
-import type { Lesson } from '../../curriculum/lesson.ts';
+import type { Lesson } from '#engine/curriculum/lesson.ts';
 import { Button } from '../../ui/index.ts';
 import { useRoom } from '../lessons/roomStore.ts';
 import { LessonQrDialog } from '../share/LessonQrDialog.tsx';

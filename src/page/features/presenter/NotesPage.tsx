@@ -1,10 +1,10 @@
 import { useContext, useEffect, useMemo, useRef, useState } from 'react';
-import type { Plan } from '../../curriculum/plan.ts';
-import { resolvePlan } from '../../curriculum/resolvePlan.ts';
+import type { Plan } from '#engine/curriculum/plan.ts';
+import { resolvePlan } from '#engine/curriculum/resolvePlan.ts';
+import { lessons } from '#worlds/registry/lessons.ts';
 import { isCustomLessonId } from '../../state/lessonPosition.ts';
 import { type OpenLesson, parseLessonQuery, validateLessonQuery } from '../../state/lessonQuery.ts';
 import { Button, Lazy } from '../../ui/index.ts';
-import { lessons } from '../../worlds/registry/lessons.ts';
 import { getPresentedLesson } from '../authoring/lessons/presentedLesson.ts';
 import { getLessonSteps } from '../lessons/lessonSteps.ts';
 import { PlanContext } from '../lessons/planContext.ts';

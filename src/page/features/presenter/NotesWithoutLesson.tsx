@@ -1,5 +1,5 @@
+import { lessons } from '#worlds/registry/lessons.ts';
 import { Button } from '../../ui/index.ts';
-import { lessons } from '../../worlds/registry/lessons.ts';
 import { LiveControls } from './LiveControls.tsx';
 import styles from './NotesPage.module.css';
 import type { LiveSessionStatus, NotesCommand, NotesRun, PanelButtons } from './notesProtocol.ts';

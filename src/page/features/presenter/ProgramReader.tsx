@@ -1,5 +1,5 @@
-import { splitListing } from '../../grader/programs/listing.ts';
-import type { ProgramListing } from '../../worlds/registry/workshops/programList.prepared.ts';
+import { splitListing } from '#runs/grader/programs/listing.ts';
+import type { ProgramListing } from '#worlds/registry/workshops/programList.prepared.ts';
 import styles from './LiveControls.module.css';
 import type { ProgramInNotes } from './notesProtocol.ts';
 

@@ -1,5 +1,5 @@
 import { useContext, useEffect, useEffectEvent, useLayoutEffect } from 'react';
-import type { LessonPath } from '../../curriculum/lessonPath.ts';
+import type { LessonPath } from '#engine/curriculum/lessonPath.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
 import { resetChallengeSettings } from '../lessons/challengeSettings.ts';

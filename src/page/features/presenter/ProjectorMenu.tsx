@@ -1,6 +1,6 @@
 import { useContext, useState } from 'react';
-import type { Lesson } from '../../curriculum/lesson.ts';
-import type { PlacedStep } from '../../curriculum/lessonPath.ts';
+import type { Lesson } from '#engine/curriculum/lesson.ts';
+import type { PlacedStep } from '#engine/curriculum/lessonPath.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import type { MenuItem } from '../../ui/index.ts';
 import { useRoom } from '../lessons/roomStore.ts';

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
-import type { ProgramBoardEntry } from '../../live-protocol/messages.ts';
+import type { ProgramBoardEntry } from '#runs/live-protocol/messages.ts';
+import { exercises } from '#worlds/registry/exercises.ts';
+import type { ProgramListing } from '#worlds/registry/workshops/programList.prepared.ts';
 import { Button } from '../../ui/index.ts';
-import { exercises } from '../../worlds/registry/exercises.ts';
-import type { ProgramListing } from '../../worlds/registry/workshops/programList.prepared.ts';
 import styles from './LiveControls.module.css';
 import type { LiveSessionCommand, LiveSessionStatus, NotesCommand } from './notesProtocol.ts';
 import { ProgramReader } from './ProgramReader.tsx';

@@ -1,4 +1,4 @@
-import type { Step } from '../../curriculum/step.ts';
+import type { Step } from '#engine/curriculum/step.ts';
 import { LessonMarkup, UntrustedMarkup } from '../lessons/parts/LessonMarkup.tsx';
 import { useStepScenario } from '../lessons/stepRun.ts';
 import { useSpelledMarkup } from '../lessons/stepSpelling.ts';

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
-import { getRoomNotes } from '../../curriculum/roomKind.ts';
-import { isPlayed, type Phase, type Step } from '../../curriculum/step.ts';
-import type { Verdicts } from '../../curriculum/verdict.ts';
+import { getRoomNotes } from '#engine/curriculum/roomKind.ts';
+import { isPlayed, type Phase, type Step } from '#engine/curriculum/step.ts';
+import type { Verdicts } from '#engine/curriculum/verdict.ts';
 import { isServedLive } from '../../state/absoluteUrl.ts';
 import { useAnswerKey } from './answerKey.tsx';
 import styles from './NotesPage.module.css';

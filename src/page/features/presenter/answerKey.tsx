@@ -1,11 +1,11 @@
 import { type ReactNode, useMemo } from 'react';
-import type { Choice } from '../../curriculum/choice.ts';
-import { isPlayed, type Step } from '../../curriculum/step.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { Choice } from '#engine/curriculum/choice.ts';
+import { isPlayed, type Step } from '#engine/curriculum/step.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { getFunctionBody } from '#worlds/common/exercises/exercise.ts';
+import { exercises } from '#worlds/registry/exercises.ts';
 import { isLibraryText } from '../../state/libraryText.ts';
 import { Label } from '../../ui/Label.tsx';
-import { exercises } from '../../worlds/registry/exercises.ts';
-import { getFunctionBody } from '../../worlds/shared/exercises/exercise.ts';
 import { getOptionRuns } from '../lessons/choiceRuns.ts';
 import { OptionText } from '../lessons/parts/OptionText.tsx';
 import { usePlan } from '../lessons/planContext.ts';

@@ -1,8 +1,8 @@
-import { createCSharpGuide } from '../../grader/programs/csharpGuide.ts';
-import { withGuide } from '../../grader/programs/servedFile.ts';
-import type { Program } from '../../worlds/shared/programs/program.ts';
+import { createCSharpGuide } from '#runs/grader/programs/csharpGuide.ts';
+import { withGuide } from '#runs/grader/programs/servedFile.ts';
+import type { Program } from '#worlds/common/programs/program.ts';
 
-const sources = import.meta.glob<string>('../../../csharp/programs/*/*.cs', {
+const sources = import.meta.glob<string>('../../../../csharp/programs/*/*.cs', {
   query: '?raw',
   import: 'default',
   eager: true,

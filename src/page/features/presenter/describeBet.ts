@@ -1,4 +1,4 @@
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { hasBet } from '../../state/bets.ts';
 import { isRound } from '../../state/gameRound.ts';
 import type { NotesBet } from './notesProtocol.ts';

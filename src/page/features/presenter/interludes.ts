@@ -1,4 +1,4 @@
-import type { Step } from '../../curriculum/step.ts';
+import type { Step } from '#engine/curriculum/step.ts';
 import { useIsParticipantRun } from '../../state/lessonPosition.ts';
 import { useIsVoteRun } from '../session/useIsVoteRun.ts';
 import type { Interlude } from './notesProtocol.ts';

@@ -1,4 +1,4 @@
-import type { Session } from '../../playback/session.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { usePollStore } from '../../state/pollStore.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
 import { getPanelButton, isProgramShown, type PanelAction, usePanelStore } from '../lessons/panelStore.ts';

@@ -1,11 +1,11 @@
-import type { Plan } from '../../curriculum/plan.ts';
+import type { Plan } from '#engine/curriculum/plan.ts';
 import type {
   Poll,
   ProgramBoardEntry,
   ScoreboardEntry,
   SubmittedProgram,
   TextAnswers,
-} from '../../live-protocol/messages.ts';
+} from '#runs/live-protocol/messages.ts';
 import type { LessonPlace } from '../../state/positionStore.ts';
 import type { LessonClock } from './lessonClock.ts';
 

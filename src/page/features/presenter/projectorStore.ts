@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import type { Lesson } from '../../curriculum/lesson.ts';
+import type { Lesson } from '#engine/curriculum/lesson.ts';
 import { migrateProjectorState } from '../../state/migrations/projectorPosition.ts';
 import { type LessonClock, NO_CLOCK } from './lessonClock.ts';
 import type { Interlude } from './notesProtocol.ts';

@@ -1,8 +1,8 @@
-import type { ExerciseScore } from '../../live-protocol/messages.ts';
-import { sum } from '../../utils/math.ts';
-import { exercises } from '../../worlds/registry/exercises.ts';
-import type { ProgramListing } from '../../worlds/registry/workshops/programList.prepared.ts';
-import { getAllChecks } from '../../worlds/shared/exercises/exercise.ts';
+import { sum } from '#common/utils/math.ts';
+import type { ExerciseScore } from '#runs/live-protocol/messages.ts';
+import { getAllChecks } from '#worlds/common/exercises/exercise.ts';
+import { exercises } from '#worlds/registry/exercises.ts';
+import type { ProgramListing } from '#worlds/registry/workshops/programList.prepared.ts';
 
 /** Whether the exercise exists and has that many checks. The server knows no exercises, so it can't tell. */
 export function isPossibleScore({ exercise: id, checks }: ExerciseScore): boolean {

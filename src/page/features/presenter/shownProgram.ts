@@ -1,6 +1,6 @@
 import { create } from 'zustand';
-import type { SubmittedProgram } from '../../live-protocol/messages.ts';
-import type { Session } from '../../playback/session.ts';
+import type { SubmittedProgram } from '#runs/live-protocol/messages.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
 
 /** A copy of a submitted program, so that its author can't change what the trainer is about to run. */

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
+import type { Level } from '#worlds/common/programs/program.ts';
 import { Button } from '../../ui/index.ts';
-import type { Level } from '../../worlds/shared/programs/program.ts';
 import type { BrowserStore } from './browserStore.ts';
 import styles from './WorkshopProgram.module.css';
 

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
-import { keepUnitsAttached } from '../../format/units.ts';
+import { keepUnitsAttached } from '#common/format/units.ts';
+import { listEarlierLevels } from '#worlds/common/programs/program.ts';
 import { CheckIcon, CrossIcon, VisuallyHidden } from '../../ui/index.ts';
-import { listEarlierLevels } from '../../worlds/shared/programs/program.ts';
 import styles from './CodePanel.module.css';
 import { type ProgramStore, showsExample } from './programStore.ts';
 import { usePlayhead } from './usePlayhead.ts';

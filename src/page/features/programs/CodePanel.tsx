@@ -1,8 +1,8 @@
 import { type CSSProperties, type MouseEvent, type ReactNode, useId, useRef, useState } from 'react';
 import { useStore } from 'zustand';
+import { getApiName } from '#worlds/common/programs/program.ts';
 import { Button, useIsPhone } from '../../ui/index.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
-import { getApiName } from '../../worlds/shared/programs/program.ts';
 import { GLOBALS } from '../exercises/assistance/codeApi.ts';
 import { CSharpLink } from '../exercises/CSharpLink.tsx';
 import { MoreBelow } from '../session/layout/MoreBelow.tsx';

@@ -1,4 +1,4 @@
-import type { CountTable } from '../../worlds/shared/programs/program.ts';
+import type { CountTable } from '#worlds/common/programs/program.ts';
 import styles from './Counts.module.css';
 
 /** A harm's counts by process, and their totals. */

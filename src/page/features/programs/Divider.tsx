@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react';
-import { clamp } from '../../utils/math.ts';
+import { clamp } from '#common/utils/math.ts';
 import { setCodeWidth, useCodeWidth } from './codeWidth.ts';
 import styles from './Divider.module.css';
 

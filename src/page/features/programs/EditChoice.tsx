@@ -1,7 +1,7 @@
 import type { CSSProperties } from 'react';
 import { useStore } from 'zustand';
+import type { Program } from '#worlds/common/programs/program.ts';
 import { Dialog, PlayIcon } from '../../ui/index.ts';
-import type { Program } from '../../worlds/shared/programs/program.ts';
 import { usePlan } from '../lessons/planContext.ts';
 import type { BrowserStore } from './browserStore.ts';
 import styles from './EditChoice.module.css';

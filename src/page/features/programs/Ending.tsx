@@ -1,10 +1,10 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import { describeRuleWarnings } from '../../grader/programs/ruleWarnings.ts';
+import { describeRuleWarnings } from '#runs/grader/programs/ruleWarnings.ts';
+import { countRuns, getNoun, type Level } from '#worlds/common/programs/program.ts';
 import { saveFile } from '../../state/saveFile.ts';
 import { Button, CheckIcon, DownloadIcon, WarningIcon } from '../../ui/index.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
-import { countRuns, getNoun, type Level } from '../../worlds/shared/programs/program.ts';
 import styles from './CodePanel.module.css';
 import { LimitsLink } from './LimitsLink.tsx';
 import { ProjectDownload } from './ProjectDownload.tsx';

@@ -1,12 +1,12 @@
 import { useStore } from 'zustand';
-import { formatFileAndLine, locateLine, splitListing } from '../../grader/programs/listing.ts';
-import type { ServedFile } from '../../grader/programs/servedFile.ts';
-import { packageFile } from '../../package/packageFile.prepared.ts';
+import { packageFile } from '#common/package/packageFile.prepared.ts';
+import { formatFileAndLine, locateLine, splitListing } from '#runs/grader/programs/listing.ts';
+import type { ServedFile } from '#runs/grader/programs/servedFile.ts';
+import { countRuns } from '#worlds/common/programs/program.ts';
 import { disconnectFileTab, type FileTabStatus } from '../../state/fileTab.ts';
 import { Button, cx } from '../../ui/index.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
 import { Label } from '../../ui/Label.tsx';
-import { countRuns } from '../../worlds/shared/programs/program.ts';
 import styles from './FileStatus.module.css';
 import type { ProgramStore } from './programStore.ts';
 import { WriteCSharp } from './RunCSharp.tsx';

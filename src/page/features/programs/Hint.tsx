@@ -1,12 +1,12 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { keepGuard } from '../../grader/programs/csharpGuard.ts';
-import type { LanguageId } from '../../grader/programs/servedFile.ts';
+import { keepGuard } from '#runs/grader/programs/csharpGuard.ts';
+import type { LanguageId } from '#runs/grader/programs/servedFile.ts';
+import { findCauseHint } from '#worlds/common/programs/causeHint.ts';
+import { isFreePlay, listEarlierLevels } from '#worlds/common/programs/program.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { Button, Dialog, PopoverButton } from '../../ui/index.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
-import { findCauseHint } from '../../worlds/shared/programs/causeHint.ts';
-import { isFreePlay, listEarlierLevels } from '../../worlds/shared/programs/program.ts';
 import { Editor } from '../exercises/lazyEditor.ts';
 import type { BrowserStore } from './browserStore.ts';
 import styles from './CodePanel.module.css';

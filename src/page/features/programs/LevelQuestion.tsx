@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { keepUnitsAttached } from '../../format/units.ts';
+import { keepUnitsAttached } from '#common/format/units.ts';
+import { listEarlierLevels } from '#worlds/common/programs/program.ts';
 import { AnswerButtons } from '../../ui/AnswerButtons.tsx';
 import { Button, Dialog } from '../../ui/index.ts';
 import { Label } from '../../ui/Label.tsx';
-import { listEarlierLevels } from '../../worlds/shared/programs/program.ts';
 import styles from './LevelQuestion.module.css';
 import type { RunStore } from './pageStore.ts';
 import { findStagedQuestion, type GivenAnswer, type ProgramStore } from './programStore.ts';

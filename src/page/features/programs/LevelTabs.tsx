@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
+import { type Level, listEarlierLevels } from '#worlds/common/programs/program.ts';
 import { CheckIcon, ChevronDownIcon, CrossIcon, MenuButton, useIsPhone } from '../../ui/index.ts';
-import { type Level, listEarlierLevels } from '../../worlds/shared/programs/program.ts';
 import styles from './Program.module.css';
 import type { PageStore } from './pageStore.ts';
 import type { SubmittedStore } from './submittedStore.ts';

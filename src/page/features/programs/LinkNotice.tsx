@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { asSentence } from '../../simulation/scenarios/validation.ts';
+import { asSentence } from '#engine/simulation/scenarios/validation.ts';
 import { to } from '../../state/route.ts';
 import { ErrorMessage, LinkButton } from '../../ui/index.ts';
 import styles from './Links.module.css';

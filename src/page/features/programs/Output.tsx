@@ -1,7 +1,7 @@
 import { useLayoutEffect, useMemo, useRef } from 'react';
-import { formatRunningSeconds } from '../../format/clock.ts';
-import type { CallRow } from '../../grader/programs/evidence.ts';
-import { withDisplayNames } from '../../simulation/scenarios/names.ts';
+import { formatRunningSeconds } from '#common/format/clock.ts';
+import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import type { CallRow } from '#runs/grader/programs/evidence.ts';
 import { formatCounted } from '../../ui/index.ts';
 import { useSession, useSessionStore } from '../session/useSession.ts';
 import styles from './CodePanel.module.css';

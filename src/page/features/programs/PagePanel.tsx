@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
+import { isFreePlay } from '#worlds/common/programs/program.ts';
 import { BoltIcon, useIsPhone } from '../../ui/index.ts';
-import { isFreePlay } from '../../worlds/shared/programs/program.ts';
 import { CodePanel } from './CodePanel.tsx';
 import { Ending } from './Ending.tsx';
 import { getLanguage } from './language.ts';

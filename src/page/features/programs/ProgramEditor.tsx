@@ -1,10 +1,10 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { findDecisiveCard, getEvidence } from '../../grader/programs/evidenceCards.ts';
-import type { ProgramRun } from '../../grader/programs/levels.ts';
-import { withFileNames } from '../../grader/programs/listing.ts';
-import { formatWarningPlace } from '../../grader/programs/ruleWarnings.ts';
-import type { ProgramWarning } from '../../simulation/programs/protocol.ts';
+import type { ProgramWarning } from '#engine/simulation/programs/protocol.ts';
+import { findDecisiveCard, getEvidence } from '#runs/grader/programs/evidenceCards.ts';
+import type { ProgramRun } from '#runs/grader/programs/levels.ts';
+import { withFileNames } from '#runs/grader/programs/listing.ts';
+import { formatWarningPlace } from '#runs/grader/programs/ruleWarnings.ts';
 import { VisuallyHidden } from '../../ui/index.ts';
 import { getProgramApi } from '../exercises/assistance/codeApi.ts';
 import { Editor } from '../exercises/lazyEditor.ts';

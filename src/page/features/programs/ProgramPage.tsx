@@ -1,6 +1,7 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { accept } from '../../simulation/scenarios/validation.ts';
+import { accept } from '#engine/simulation/scenarios/validation.ts';
+import type { Program } from '#worlds/common/programs/program.ts';
 import { saveBookmark } from '../../state/bookmarks.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
 import { getHistoryEntryId } from '../../state/historyEntries.ts';
@@ -9,7 +10,6 @@ import { to } from '../../state/route.ts';
 import { Lazy } from '../../ui/index.ts';
 import { reloadPage } from '../../ui/reloadPage.ts';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
-import type { Program } from '../../worlds/shared/programs/program.ts';
 import { PlayerLayout } from '../session/layout/PlayerLayout.tsx';
 import { useIsProjected } from '../session/layout/useIsProjected.ts';
 import { createBrowserStore } from './browserStore.ts';

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import { startFrameLoop } from '../../playback/frameLoop.ts';
+import { startFrameLoop } from '#runs/playback/frameLoop.ts';
 import { FollowingContext, NOT_FOLLOWING } from '../../state/liveSession.ts';
 import { lazyExport, lazyModule, useIsPhone } from '../../ui/index.ts';
 import { FloatingCard } from '../cards/FloatingCard.tsx';

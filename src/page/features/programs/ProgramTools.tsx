@@ -1,12 +1,12 @@
 import type { ComponentProps } from 'react';
 import { useStore } from 'zustand';
-import { keepUnitsAttached } from '../../format/units.ts';
-import { describeFault } from '../../grader/programs/evidenceCards.ts';
-import { withFileNames } from '../../grader/programs/listing.ts';
-import { PAST_CHANGED } from '../../playback/editActions.ts';
-import { withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
+import { keepUnitsAttached } from '#common/format/units.ts';
+import { withDisplayNamesCapitalised } from '#engine/simulation/scenarios/names.ts';
+import { describeFault } from '#runs/grader/programs/evidenceCards.ts';
+import { withFileNames } from '#runs/grader/programs/listing.ts';
+import { PAST_CHANGED } from '#runs/playback/editActions.ts';
+import { isFreePlay } from '#worlds/common/programs/program.ts';
 import { Button, IconButton, MessagesIcon, useIsPhone } from '../../ui/index.ts';
-import { isFreePlay } from '../../worlds/shared/programs/program.ts';
 import { useIsProjected } from '../session/layout/useIsProjected.ts';
 import { useElementSize } from '../session/parts/useElementSize.ts';
 import { useStepStore } from '../session/steps/stepStore.ts';

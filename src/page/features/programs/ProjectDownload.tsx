@@ -1,11 +1,11 @@
 import { useState } from 'react';
-import { REAL_SERVICES } from '../../export/exportable.ts';
+import { REAL_SERVICES } from '#runs/export/exportable.ts';
 import { saveFile } from '../../state/saveFile.ts';
 import { Button, DownloadIcon, lazyModule } from '../../ui/index.ts';
 import { getLanguage } from './language.ts';
 import type { ProgramStore } from './programStore.ts';
 
-const projectZip = lazyModule(() => import('../../export/projectZip.ts'), { preload: false });
+const projectZip = lazyModule(() => import('#runs/export/projectZip.ts'), { preload: false });
 
 /** Offers what `lockstep export` writes, if the program can be exported. */
 export function ProjectDownload({ store }: { readonly store: ProgramStore }) {

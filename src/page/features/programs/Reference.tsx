@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useRef } from 'react';
+import type { Program } from '#worlds/common/programs/program.ts';
 import { CloseIcon, IconButton, useEscape } from '../../ui/index.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
-import type { Program } from '../../worlds/shared/programs/program.ts';
 import styles from './Reference.module.css';
 
 type Props = { readonly title: string; readonly onClose: () => void; readonly children: ReactNode };

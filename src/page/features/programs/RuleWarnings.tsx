@@ -1,8 +1,8 @@
 import { useStore } from 'zustand';
-import { formatWarningPlace, getWarningKey } from '../../grader/programs/ruleWarnings.ts';
+import { formatWarningPlace, getWarningKey } from '#runs/grader/programs/ruleWarnings.ts';
+import type { RuleWarning } from '#worlds/common/programs/program.ts';
 import { WarningIcon } from '../../ui/index.ts';
 import { Label } from '../../ui/Label.tsx';
-import type { RuleWarning } from '../../worlds/shared/programs/program.ts';
 import { listRuleWarnings, type ProgramStore } from './programStore.ts';
 import styles from './RuleWarnings.module.css';
 

@@ -1,11 +1,6 @@
-import { keepUnitsAttached } from '../../format/units.ts';
+import { keepUnitsAttached } from '#common/format/units.ts';
+import { type Level, listEarlierLevels, type Program, type ProtocolRule } from '#worlds/common/programs/program.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
-import {
-  type Level,
-  listEarlierLevels,
-  type Program,
-  type ProtocolRule,
-} from '../../worlds/shared/programs/program.ts';
 import styles from './Rules.module.css';
 
 export function RuleList({ rules }: { readonly rules: readonly ProtocolRule[] }) {

@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import type { LanguageId } from '../../grader/programs/servedFile.ts';
-import { linkClass } from '../../simulation/scenarios/linkFormat.ts';
-import type { Checked } from '../../simulation/scenarios/types.ts';
-import { asSentence } from '../../simulation/scenarios/validation.ts';
+import { linkClass } from '#engine/simulation/scenarios/linkFormat.ts';
+import type { Checked } from '#engine/simulation/scenarios/types.ts';
+import { asSentence } from '#engine/simulation/scenarios/validation.ts';
+import type { LanguageId } from '#runs/grader/programs/servedFile.ts';
 import { areLinksTemporary, getLiveUrl, getPermanentUrl } from '../../state/absoluteUrl.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import type { ProgramLinks } from '../../state/programLink.ts';

@@ -1,5 +1,5 @@
+import type { Program } from '#worlds/common/programs/program.ts';
 import { readPassedLevels } from '../../state/programProgress.ts';
-import type { Program } from '../../worlds/shared/programs/program.ts';
 import { useIsProjected } from '../session/layout/useIsProjected.ts';
 
 type Props = { readonly program: Pick<Program, 'id'>; readonly hasBuildStep: boolean };

@@ -1,8 +1,8 @@
 import { type KeyboardEvent, memo, useLayoutEffect, useRef, useState } from 'react';
-import { formatPlaybackClock } from '../../format/clock.ts';
-import { type EvidenceCard, getCardAt } from '../../grader/programs/evidenceCards.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import { withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
+import { formatPlaybackClock } from '#common/format/clock.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { withDisplayNamesCapitalised } from '#engine/simulation/scenarios/names.ts';
+import { type EvidenceCard, getCardAt } from '#runs/grader/programs/evidenceCards.ts';
 import { Button, Dialog, formatCounted } from '../../ui/index.ts';
 import { useSession, useSessionStore } from '../session/useSession.ts';
 import styles from './StepList.module.css';

@@ -1,8 +1,8 @@
 import { useStore } from 'zustand';
-import { keepUnitsAttached } from '../../format/units.ts';
+import { keepUnitsAttached } from '#common/format/units.ts';
+import { joinLabel } from '#common/utils/text.ts';
+import type { Level } from '#worlds/common/programs/program.ts';
 import { Button, PlayIcon, WarningIcon } from '../../ui/index.ts';
-import { joinLabel } from '../../utils/text.ts';
-import type { Level } from '../../worlds/shared/programs/program.ts';
 import type { PageStore } from './pageStore.ts';
 import { findRemainingFailure } from './remainingFailure.ts';
 import styles from './WorkshopProgram.module.css';

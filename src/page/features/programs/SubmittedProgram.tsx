@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import type { Step } from '../../curriculum/step.ts';
-import { asSentence } from '../../simulation/scenarios/validation.ts';
+import type { Step } from '#engine/curriculum/step.ts';
+import { asSentence } from '#engine/simulation/scenarios/validation.ts';
+import { withEarlyLevel } from '#worlds/common/programs/earlyLevel.ts';
+import { getNoun, isFreePlay, type Level, type Program } from '#worlds/common/programs/program.ts';
 import { Button, Lazy, PlayIcon, VisuallyHidden } from '../../ui/index.ts';
-import { withEarlyLevel } from '../../worlds/shared/programs/earlyLevel.ts';
-import { getNoun, isFreePlay, type Level, type Program } from '../../worlds/shared/programs/program.ts';
 import type { PanelAction } from '../lessons/panelStore.ts';
 import type { ShownProgram } from '../presenter/shownProgram.ts';
 import { setTool } from '../stage/tools/toolStore.ts';

@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { keepGuard } from '../../grader/programs/csharpGuard.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { keepGuard } from '#runs/grader/programs/csharpGuard.ts';
+import { listEarlierLevels } from '#worlds/common/programs/program.ts';
 import { Button, Lazy, lazyModule } from '../../ui/index.ts';
-import { capitalize } from '../../utils/text.ts';
-import { listEarlierLevels } from '../../worlds/shared/programs/program.ts';
 import { CodeToPaste } from './Hint.tsx';
 import type { PageStore } from './pageStore.ts';
 import { findLevel } from './programStore.ts';

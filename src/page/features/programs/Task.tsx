@@ -1,11 +1,11 @@
 import { type ReactNode, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { keepUnitsAttached } from '../../format/units.ts';
-import { ABOUT_LEVEL } from '../../grader/programs/diagnosis.ts';
+import { keepUnitsAttached } from '#common/format/units.ts';
+import { ABOUT_LEVEL } from '#runs/grader/programs/diagnosis.ts';
+import type { Level, Pattern, Program } from '#worlds/common/programs/program.ts';
 import { Button, ChevronDownIcon } from '../../ui/index.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
 import { Label } from '../../ui/Label.tsx';
-import type { Level, Pattern, Program } from '../../worlds/shared/programs/program.ts';
 import { useIsProjected } from '../session/layout/useIsProjected.ts';
 import styles from './CodePanel.module.css';
 import { AnswerResult, LevelQuestion } from './LevelQuestion.tsx';

@@ -1,6 +1,8 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import type { ProgramStep } from '../../curriculum/step.ts';
+import type { ProgramStep } from '#engine/curriculum/step.ts';
+import { withEarlyLevel } from '#worlds/common/programs/earlyLevel.ts';
+import type { Program } from '#worlds/common/programs/program.ts';
 import { readFileReport } from '../../state/fileReports.ts';
 import { fileTabStore } from '../../state/fileTab.ts';
 import { getLessonState } from '../../state/lessonPosition.ts';
@@ -19,8 +21,6 @@ import {
   useIsPhone,
   VisuallyHidden,
 } from '../../ui/index.ts';
-import { withEarlyLevel } from '../../worlds/shared/programs/earlyLevel.ts';
-import type { Program } from '../../worlds/shared/programs/program.ts';
 import type { PanelAction } from '../lessons/panelStore.ts';
 import { usePlan } from '../lessons/planContext.ts';
 import { useIsProjected } from '../session/layout/useIsProjected.ts';

@@ -1,3 +1,4 @@
+import { isFreePlay, type Level, type Program } from '#worlds/common/programs/program.ts';
 import { allowCode } from '../../state/allowedCodeStore.ts';
 import { isCodeHeld, releaseCode } from '../../state/heldCode.ts';
 import { addOwnTest } from '../../state/ownTests.ts';
@@ -12,7 +13,6 @@ import {
 } from '../../state/programProgress.ts';
 import { reportWork } from '../../state/savedWork.ts';
 import { subscribeToStorage } from '../../state/storage.ts';
-import { isFreePlay, type Level, type Program } from '../../worlds/shared/programs/program.ts';
 import { openProgramDraft, openProjectorDraft } from './draft.ts';
 import { areRulesHidden } from './opening.ts';
 import { trackOwnFaults } from './ownFaults.ts';

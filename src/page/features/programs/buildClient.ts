@@ -8,8 +8,8 @@ import {
   type RunResponse,
   type ServedFile,
   WORKSHOP_PATH,
-} from '../../grader/programs/servedFile.ts';
-import type { CodeError } from '../../grader/ruleCodeError.ts';
+} from '#runs/grader/programs/servedFile.ts';
+import type { CodeError } from '#runs/grader/ruleCodeError.ts';
 import { sleep } from '../../ui/sleep.ts';
 
 /* The client of `lockstep build --watch`. */

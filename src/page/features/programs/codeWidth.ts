@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react';
+import { clamp } from '#common/utils/math.ts';
 import { readStored, useStored, writeStored } from '../../state/storage.ts';
-import { clamp } from '../../utils/math.ts';
 import { useFontScale } from '../session/layout/useFontScale.ts';
 import { useIsProjected } from '../session/layout/useIsProjected.ts';
 

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
+import { isFreePlay, type Program } from '#worlds/common/programs/program.ts';
 import { fileTabStore, requestPlan, requestRun } from '../../state/fileTab.ts';
 import { addPassedLevels, saveOpenLevel } from '../../state/programProgress.ts';
-import { isFreePlay, type Program } from '../../worlds/shared/programs/program.ts';
 import { createServedStore, type ServedStore } from './servedStore.ts';
 
 const findFileKey = (programId: string, { file, isRelayed } = fileTabStore.getState()): string | undefined =>

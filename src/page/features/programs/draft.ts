@@ -1,8 +1,8 @@
+import type { Program } from '#worlds/common/programs/program.ts';
 import { getHistoryEntryId } from '../../state/historyEntries.ts';
 import { getProjectorEntry } from '../../state/projectorEntry.ts';
 import { openDraft } from '../../state/texts/draft.ts';
 import { getProgramTextKey } from '../../state/texts/textKeys.ts';
-import type { Program } from '../../worlds/shared/programs/program.ts';
 
 /** The user's code, or their edits to a link's. Without either, it reads as the starter. */
 export function openProgramDraft(program: Program, linkedCode?: string, entry?: string) {

@@ -1,6 +1,6 @@
 import { diffArrays } from 'diff';
-import { hashText32 } from '../../simulation/kernel/mix32.ts';
-import type { Level, Program } from '../../worlds/shared/programs/program.ts';
+import { hashText32 } from '#engine/simulation/kernel/mix32.ts';
+import type { Level, Program } from '#worlds/common/programs/program.ts';
 
 /** A change to the previous level's solution, which a phone offers in place of typing. */
 export type Edit = { readonly level: Level; readonly before: string; readonly code: string };

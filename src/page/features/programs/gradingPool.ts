@@ -1,6 +1,6 @@
-import type { CodeEvent } from '../../grader/messages.ts';
-import { getPoolSize } from '../../grader/programs/poolSize.ts';
-import type { Level, Program } from '../../worlds/shared/programs/program.ts';
+import type { CodeEvent } from '#runs/grader/messages.ts';
+import { getPoolSize } from '#runs/grader/programs/poolSize.ts';
+import type { Level, Program } from '#worlds/common/programs/program.ts';
 import { createRunner, type Runner } from '../exercises/runCode.ts';
 import { type BatchResult, createGradingQueue } from './gradingQueue.ts';
 

@@ -1,6 +1,6 @@
-import type { CodeEvent, SeedBatch } from '../../grader/messages.ts';
-import { mergeRuleWarnings } from '../../grader/programs/ruleWarnings.ts';
-import type { Level } from '../../worlds/shared/programs/program.ts';
+import type { CodeEvent, SeedBatch } from '#runs/grader/messages.ts';
+import { mergeRuleWarnings } from '#runs/grader/programs/ruleWarnings.ts';
+import type { Level } from '#worlds/common/programs/program.ts';
 
 /** A smaller batch waits for the main thread more often, and a larger one leaves workers idle at the end. */
 const BATCH_SIZE = 4;

@@ -1,7 +1,7 @@
-import { isCSharp } from '../../grader/csharpDetection.ts';
-import type { LanguageId } from '../../grader/programs/servedFile.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { isCSharp } from '#runs/grader/csharpDetection.ts';
+import type { LanguageId } from '#runs/grader/programs/servedFile.ts';
 import { saveFile } from '../../state/saveFile.ts';
-import { capitalize } from '../../utils/text.ts';
 import type { ProgramState, ProgramStore } from './programStore.ts';
 
 /** The page's own editor is always TypeScript. A link can carry C#, which the page shows but can't run. */

@@ -1,4 +1,4 @@
-import { type Level, listPlayableLevels, type Program } from '../../worlds/shared/programs/program.ts';
+import { type Level, listPlayableLevels, type Program } from '#worlds/common/programs/program.ts';
 
 /** The furthest level that the user has opened. `code` is what they brought along from the level before. */
 export type LevelVisit = { readonly level: Level; readonly code?: string };

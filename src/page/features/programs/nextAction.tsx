@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
+import { isFreePlay, type Level, listEarlierLevels } from '#worlds/common/programs/program.ts';
 import { Button, ChevronRightIcon, PlayIcon } from '../../ui/index.ts';
-import { isFreePlay, type Level, listEarlierLevels } from '../../worlds/shared/programs/program.ts';
 import { EditChoice } from './EditChoice.tsx';
 import { hasOpened } from './levelVisits.ts';
 import { areRulesHidden } from './opening.ts';

@@ -1,6 +1,6 @@
+import type { Level } from '#worlds/common/programs/program.ts';
 import { updateStepState } from '../../state/lessonPosition.ts';
 import { splitFragment, to } from '../../state/route.ts';
-import type { Level } from '../../worlds/shared/programs/program.ts';
 import type { ProgramStore } from './programStore.ts';
 
 /* Keeps the open level in the history entry, for a reload and Back. Both functions return one that stops them. */

@@ -1,6 +1,6 @@
-import type { ProgramRun } from '../../grader/programs/levels.ts';
+import type { ProgramRun } from '#runs/grader/programs/levels.ts';
+import { type Level, listEarlierLevels, type Program } from '#worlds/common/programs/program.ts';
 import { allowCode } from '../../state/allowedCodeStore.ts';
-import { type Level, listEarlierLevels, type Program } from '../../worlds/shared/programs/program.ts';
 import { runCode } from '../exercises/runCode.ts';
 
 /* A level with an `opening` hides its rules until the learner has answered or skipped a question about a failing run. */

@@ -1,10 +1,10 @@
-import { type EditableScenario, getEntryMicros } from '../../playback/editableScenario.ts';
-import type { SessionState } from '../../playback/types.ts';
-import type { UndoHistory } from '../../playback/undoStack.ts';
-import { sortedJson } from '../../simulation/scenarios/json.ts';
-import type { Scenario, ScenarioEntry } from '../../simulation/scenarios/types.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { type EditableScenario, getEntryMicros } from '#runs/playback/editableScenario.ts';
+import type { SessionState } from '#runs/playback/types.ts';
+import type { UndoHistory } from '#runs/playback/undoStack.ts';
+import type { Level } from '#worlds/common/programs/program.ts';
 import type { LinkedRun } from '../../state/programLink.ts';
-import type { Level } from '../../worlds/shared/programs/program.ts';
 
 /** Longer than any check waits for progress. */
 const AFTERMATH_MS = 21_000;

@@ -1,11 +1,11 @@
-import { sortedJson } from '../../simulation/scenarios/json.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { Level, Program } from '#worlds/common/programs/program.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
 import { createProgramLinks, readProgramLink } from '../../state/programLink.ts';
 import { getProgramKey } from '../../state/programProgress.ts';
 import { splitFragment } from '../../state/route.ts';
 import { isString, readStored, writeStored } from '../../state/storage.ts';
-import type { Level, Program } from '../../worlds/shared/programs/program.ts';
 import { getHarm, type ProgramStore } from './programStore.ts';
 
 /*

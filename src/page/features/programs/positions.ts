@@ -1,11 +1,11 @@
-import { spellInLanguageOf } from '../../grader/programs/callSpelling.ts';
-import { type CallRow, isFault } from '../../grader/programs/evidence.ts';
-import { describeFault } from '../../grader/programs/evidenceCards.ts';
-import { withFileNames } from '../../grader/programs/listing.ts';
-import type { SessionState } from '../../playback/types.ts';
-import { parseAddress } from '../../simulation/kernel/addresses.ts';
-import { getPendingCalls } from '../../simulation/programs/protocol.ts';
-import { withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
+import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import { getPendingCalls } from '#engine/simulation/programs/protocol.ts';
+import { withDisplayNamesCapitalised } from '#engine/simulation/scenarios/names.ts';
+import { spellInLanguageOf } from '#runs/grader/programs/callSpelling.ts';
+import { type CallRow, isFault } from '#runs/grader/programs/evidence.ts';
+import { describeFault } from '#runs/grader/programs/evidenceCards.ts';
+import { withFileNames } from '#runs/grader/programs/listing.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import type { LineMark } from '../exercises/lineMarks.ts';
 
 /** A run can have tens of thousands of rows, and its faults are read in every frame. */

@@ -1,7 +1,7 @@
+import type { Program } from '#worlds/common/programs/program.ts';
+import { programLoaders } from '#worlds/registry/programLoaders.ts';
 import { getWorldModule } from '../../state/worldModules.ts';
 import { type LazyModule, lazyModule } from '../../ui/index.ts';
-import { programLoaders } from '../../worlds/registry/programLoaders.ts';
-import type { Program } from '../../worlds/shared/programs/program.ts';
 
 async function loadWithWorld(loadProgram: () => Promise<Program>): Promise<Program> {
   const program = await loadProgram();

@@ -1,22 +1,16 @@
 import { createStore } from 'zustand/vanilla';
-import type { ProgramRun } from '../../grader/programs/levels.ts';
-import { type LevelWarnings, mergeRuleWarnings } from '../../grader/programs/ruleWarnings.ts';
-import type { LanguageId, LevelResults, LevelTexts, ServedFile } from '../../grader/programs/servedFile.ts';
-import type { CodeError } from '../../grader/ruleCodeError.ts';
-import { createSession, type Session } from '../../playback/session.ts';
-import type { SessionState } from '../../playback/types.ts';
-import { EMPTY_UNDO_HISTORY } from '../../playback/undoStack.ts';
-import { microsToMs, msToMicros } from '../../simulation/kernel/time.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { getLoadedWorld } from '../../state/catalogues.ts';
-import type { FileTabStatus } from '../../state/fileTab.ts';
-import type { OwnTest } from '../../state/ownTests.ts';
-import { createProgramLinks, type LinkedRun, type OpenedProgramLink } from '../../state/programLink.ts';
-import { addRevealedLevel } from '../../state/programProgress.ts';
-import { getCardKeys } from '../../state/sidePanel/cardKeys.ts';
-import type { FaultPlan } from '../../worlds/shared/programs/faultPlan.ts';
-import { createLevelScenario } from '../../worlds/shared/programs/levelScenario.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { ProgramRun } from '#runs/grader/programs/levels.ts';
+import { type LevelWarnings, mergeRuleWarnings } from '#runs/grader/programs/ruleWarnings.ts';
+import type { LanguageId, LevelResults, LevelTexts, ServedFile } from '#runs/grader/programs/servedFile.ts';
+import type { CodeError } from '#runs/grader/ruleCodeError.ts';
+import { createSession, type Session } from '#runs/playback/session.ts';
+import type { SessionState } from '#runs/playback/types.ts';
+import { EMPTY_UNDO_HISTORY } from '#runs/playback/undoStack.ts';
+import type { FaultPlan } from '#worlds/common/programs/faultPlan.ts';
+import { createLevelScenario } from '#worlds/common/programs/levelScenario.ts';
 import {
   type Harm,
   isFreePlay,
@@ -25,7 +19,13 @@ import {
   type Program,
   type Question,
   withProgram,
-} from '../../worlds/shared/programs/program.ts';
+} from '#worlds/common/programs/program.ts';
+import { getLoadedWorld } from '../../state/catalogues.ts';
+import type { FileTabStatus } from '../../state/fileTab.ts';
+import type { OwnTest } from '../../state/ownTests.ts';
+import { createProgramLinks, type LinkedRun, type OpenedProgramLink } from '../../state/programLink.ts';
+import { addRevealedLevel } from '../../state/programProgress.ts';
+import { getCardKeys } from '../../state/sidePanel/cardKeys.ts';
 import { showLinkedCard } from '../cards/linkedCard.ts';
 import { getFurthestVisit, type LevelVisit } from './levelVisits.ts';
 import { areRulesHidden, OPENING_SEED, recordExample } from './opening.ts';

@@ -1,4 +1,7 @@
-import { microsToMs } from '../../simulation/kernel/time.ts';
+import { isObject } from '#common/utils/values.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import { createLevelScenario } from '#worlds/common/programs/levelScenario.ts';
+import type { Program } from '#worlds/common/programs/program.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
 import { migrateReloadedRun } from '../../state/migrations/reloadedRun.ts';
 import { createProgramLinks, type LinkedRun, readProgramLink } from '../../state/programLink.ts';
@@ -6,9 +9,6 @@ import { getProgramKey } from '../../state/programProgress.ts';
 import { splitFragment } from '../../state/route.ts';
 import { isString } from '../../state/storage.ts';
 import { readTabValue, writeTabValue } from '../../state/tabStorage.ts';
-import { isObject } from '../../utils/values.ts';
-import { createLevelScenario } from '../../worlds/shared/programs/levelScenario.ts';
-import type { Program } from '../../worlds/shared/programs/program.ts';
 import { getOwnPlaces } from './ownEdits.ts';
 import type { ProgramState, ProgramStore } from './programStore.ts';
 

@@ -1,4 +1,4 @@
-import { isFreePlay, type Level, type Program } from '../../worlds/shared/programs/program.ts';
+import { isFreePlay, type Level, type Program } from '#worlds/common/programs/program.ts';
 import type { ProgramState } from './programStore.ts';
 
 /** Without a `sentence`, only the level's result is known, or the level asks for the cause itself. */

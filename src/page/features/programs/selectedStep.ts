@@ -1,7 +1,7 @@
 import { create } from 'zustand';
-import { type EvidenceCard, getResultMicros } from '../../grader/programs/evidenceCards.ts';
-import type { Session } from '../../playback/session.ts';
-import type { Address, Micros } from '../../simulation/kernel/types.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import { type EvidenceCard, getResultMicros } from '#runs/grader/programs/evidenceCards.ts';
+import type { Session } from '#runs/playback/session.ts';
 
 type SelectedStep = {
   readonly id: string;

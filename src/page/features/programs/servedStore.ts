@@ -1,10 +1,10 @@
-import { type ServedFile, withGuide } from '../../grader/programs/servedFile.ts';
+import { type ServedFile, withGuide } from '#runs/grader/programs/servedFile.ts';
+import { withEarlyLevel } from '#worlds/common/programs/earlyLevel.ts';
+import type { Level, Program } from '#worlds/common/programs/program.ts';
 import { allowCode } from '../../state/allowedCodeStore.ts';
 import { getProgramKey, readRevealedLevels } from '../../state/programProgress.ts';
 import { isString } from '../../state/storage.ts';
 import { readTabValue, writeTabValue } from '../../state/tabStorage.ts';
-import { withEarlyLevel } from '../../worlds/shared/programs/earlyLevel.ts';
-import type { Level, Program } from '../../worlds/shared/programs/program.ts';
 import { fetchPlan, fetchRun } from './buildClient.ts';
 import { areRulesHidden } from './opening.ts';
 import { createProgramStore, findAddressedLevel, findLevel, getShownSeed, type Recorder } from './programStore.ts';

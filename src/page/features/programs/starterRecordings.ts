@@ -1,9 +1,9 @@
-import { type ProgramOutput, toProgramRule } from '../../simulation/programs/protocol.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { type ProgramOutput, toProgramRule } from '#engine/simulation/programs/protocol.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { createLevelScenario } from '#worlds/common/programs/levelScenario.ts';
+import type { Level, Program } from '#worlds/common/programs/program.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
 import { type LazyModule, lazyModule } from '../../ui/index.ts';
-import { createLevelScenario } from '../../worlds/shared/programs/levelScenario.ts';
-import type { Level, Program } from '../../worlds/shared/programs/program.ts';
 
 /** A file in `csharp/recordings`: a program's `starter.cs`, and its tape of one whole run of the first level. */
 export type StarterRecording = {
@@ -12,7 +12,7 @@ export type StarterRecording = {
   readonly steps: readonly ProgramOutput[];
 };
 
-const files = import.meta.glob<StarterRecording>('../../../csharp/recordings/*.json', { import: 'default' });
+const files = import.meta.glob<StarterRecording>('../../../../csharp/recordings/*.json', { import: 'default' });
 
 /** By program id. */
 export const starterRecordings: ReadonlyMap<string, LazyModule<StarterRecording>> = new Map(

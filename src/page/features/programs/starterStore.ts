@@ -1,5 +1,5 @@
+import type { Level, Program } from '#worlds/common/programs/program.ts';
 import { allowCode } from '../../state/allowedCodeStore.ts';
-import type { Level, Program } from '../../worlds/shared/programs/program.ts';
 import { readReloadedRun } from './reloadedRun.ts';
 import { type StarterRecording, toRecordedScenario } from './starterRecordings.ts';
 import { createWebWorkerStore } from './webWorkerStore.ts';

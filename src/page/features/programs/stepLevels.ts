@@ -1,5 +1,5 @@
-import type { ProgramStep } from '../../curriculum/step.ts';
-import type { Level, Program } from '../../worlds/shared/programs/program.ts';
+import type { ProgramStep } from '#engine/curriculum/step.ts';
+import type { Level, Program } from '#worlds/common/programs/program.ts';
 
 export type StepLevels = {
   readonly own: readonly Level[];

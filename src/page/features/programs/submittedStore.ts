@@ -1,11 +1,11 @@
-import { isCSharp } from '../../grader/csharpDetection.ts';
-import type { Checked } from '../../simulation/scenarios/types.ts';
-import { refuse } from '../../simulation/scenarios/validation.ts';
+import type { Checked } from '#engine/simulation/scenarios/types.ts';
+import { refuse } from '#engine/simulation/scenarios/validation.ts';
+import { isCSharp } from '#runs/grader/csharpDetection.ts';
+import type { Level, Program } from '#worlds/common/programs/program.ts';
 import { allowCode } from '../../state/allowedCodeStore.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
 import { type LinkedRun, readProgramLink } from '../../state/programLink.ts';
 import { splitFragment } from '../../state/route.ts';
-import type { Level, Program } from '../../worlds/shared/programs/program.ts';
 import type { ShownProgram } from '../presenter/shownProgram.ts';
 import { getShownSeed } from './programStore.ts';
 import { createWebWorkerStore } from './webWorkerStore.ts';

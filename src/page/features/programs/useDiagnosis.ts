@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import { findDiagnosis } from '../../grader/programs/diagnosis.ts';
-import type { ProgramRun } from '../../grader/programs/levels.ts';
+import { findDiagnosis } from '#runs/grader/programs/diagnosis.ts';
+import type { ProgramRun } from '#runs/grader/programs/levels.ts';
+import { isFreePlay } from '#worlds/common/programs/program.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
-import { isFreePlay } from '../../worlds/shared/programs/program.ts';
 import { areRulesHidden } from './opening.ts';
 import { hasStopped, type ProgramState, type ProgramStore, showsExample } from './programStore.ts';
 

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
+import { type Level, listEarlierLevels } from '#worlds/common/programs/program.ts';
 import { BoltIcon } from '../../ui/index.ts';
-import { type Level, listEarlierLevels } from '../../worlds/shared/programs/program.ts';
 import { setTool } from '../stage/tools/toolStore.ts';
 import { Milestone } from './Ending.tsx';
 import { hasOpened } from './levelVisits.ts';

@@ -1,5 +1,5 @@
 import { useContext, useSyncExternalStore } from 'react';
-import type { SessionState } from '../../playback/types.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { SessionContext } from '../session/useSession.ts';
 
 const subscribeToNothing = () => () => {};

@@ -1,11 +1,11 @@
-import { formatPlaybackClock } from '../../format/clock.ts';
-import { formatCounted } from '../../format/format.ts';
-import type { ProgramRun } from '../../grader/programs/levels.ts';
-import { withFileNames } from '../../grader/programs/listing.ts';
-import type { CodeError } from '../../grader/ruleCodeError.ts';
-import { msToMicros } from '../../simulation/kernel/time.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import { capitalize, joinLabel } from '../../utils/text.ts';
+import { formatPlaybackClock } from '#common/format/clock.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { capitalize, joinLabel } from '#common/utils/text.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { ProgramRun } from '#runs/grader/programs/levels.ts';
+import { withFileNames } from '#runs/grader/programs/listing.ts';
+import type { CodeError } from '#runs/grader/ruleCodeError.ts';
 import {
   FREE_PLAY_ID,
   type Harm,
@@ -14,7 +14,7 @@ import {
   listEarlierLevels,
   type Pattern,
   type Program,
-} from '../../worlds/shared/programs/program.ts';
+} from '#worlds/common/programs/program.ts';
 import { isCarriedOver } from './levelVisits.ts';
 import { getShownHarm, hasStopped, type ProgramState, showsExample } from './programStore.ts';
 

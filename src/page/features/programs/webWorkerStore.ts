@@ -1,5 +1,5 @@
-import type { CodeEvent } from '../../grader/messages.ts';
-import type { Level, Program } from '../../worlds/shared/programs/program.ts';
+import type { CodeEvent } from '#runs/grader/messages.ts';
+import type { Level, Program } from '#worlds/common/programs/program.ts';
 import { runCode } from '../exercises/runCode.ts';
 import { gradeLevels } from './gradingPool.ts';
 import { createProgramStore, type ProgramState, type ProgramStore, type Recorder } from './programStore.ts';

@@ -1,6 +1,6 @@
 import { create } from 'zustand';
-import type { PlanRequest, RunRequest, ServedFile } from '../../grader/programs/servedFile.ts';
-import { packageFile } from '../../package/packageFile.prepared.ts';
+import { packageFile } from '#common/package/packageFile.prepared.ts';
+import type { PlanRequest, RunRequest, ServedFile } from '#runs/grader/programs/servedFile.ts';
 import type { FileReport } from '../../state/fileReports.ts';
 import type { FileTabStatus, FromFileTab, ToFileTab } from '../../state/fileTab.ts';
 import { fetchPlan, fetchRun, reportWorkshopConnection } from './buildClient.ts';

@@ -1,7 +1,7 @@
 import { Fragment, type KeyboardEvent, type ReactNode } from 'react';
-import { type CheckDetail, describeCheck } from '../../recipes/checks.ts';
-import { getRecipeId, RECIPES } from '../../recipes/index.ts';
-import type { Block } from '../../recipes/recipe.ts';
+import { type CheckDetail, describeCheck } from '#engine/recipes/checks.ts';
+import { getRecipeId, RECIPES } from '#engine/recipes/index.ts';
+import type { Block } from '#engine/recipes/recipe.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
 import { Label } from '../../ui/Label.tsx';

@@ -1,7 +1,7 @@
 import { Fragment } from 'react';
-import type { FixCode } from '../../recipes/fixCode.ts';
-import { getPreview } from '../../recipes/preview.ts';
-import type { TechStack } from '../../recipes/techStack.ts';
+import type { FixCode } from '#engine/recipes/fixCode.ts';
+import { getPreview } from '#engine/recipes/preview.ts';
+import type { TechStack } from '#engine/recipes/techStack.ts';
 import { cx } from '../../ui/index.ts';
 import { HighlightedCode } from './CodeBlock.tsx';
 import styles from './Recipe.module.css';

@@ -1,9 +1,9 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import type { CheckDetail } from '../../recipes/checks.ts';
-import { type FixCode, getFixRecipe, getStacksWithCode } from '../../recipes/fixCode.ts';
-import { getRecipeTitle, getStackRecipe } from '../../recipes/index.ts';
-import { describeMissingCode } from '../../recipes/markdown.ts';
-import { TECH_STACK_NAMES, TECH_STACKS, type TechStack } from '../../recipes/techStack.ts';
+import type { CheckDetail } from '#engine/recipes/checks.ts';
+import { type FixCode, getFixRecipe, getStacksWithCode } from '#engine/recipes/fixCode.ts';
+import { getRecipeTitle, getStackRecipe } from '#engine/recipes/index.ts';
+import { describeMissingCode } from '#engine/recipes/markdown.ts';
+import { TECH_STACK_NAMES, TECH_STACKS, type TechStack } from '#engine/recipes/techStack.ts';
 import { Button, cx, Dialog, FullScreenIcon, IconButton } from '../../ui/index.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
 import { CodeBlock } from './CodeBlock.tsx';

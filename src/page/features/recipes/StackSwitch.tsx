@@ -1,4 +1,4 @@
-import { TECH_STACK_NAMES, TECH_STACKS, type TechStack } from '../../recipes/techStack.ts';
+import { TECH_STACK_NAMES, TECH_STACKS, type TechStack } from '#engine/recipes/techStack.ts';
 import { Button, Segmented } from '../../ui/index.ts';
 import styles from './Recipe.module.css';
 import { saveTechStack } from './techStackStore.ts';

@@ -1,4 +1,4 @@
-import { isTechStack, type TechStack } from '../../recipes/techStack.ts';
+import { isTechStack, type TechStack } from '#engine/recipes/techStack.ts';
 import { readStored, useStored, writeStored } from '../../state/storage.ts';
 
 const STORAGE_KEY = 'lockstep.stack';

@@ -5,8 +5,8 @@ import { properties } from '@codemirror/legacy-modes/mode/properties';
 import { shell } from '@codemirror/legacy-modes/mode/shell';
 import { pgSQL } from '@codemirror/legacy-modes/mode/sql';
 import { yaml } from '@codemirror/legacy-modes/mode/yaml';
-import { RECIPES } from '../../recipes/index.ts';
-import type { Block, Language } from '../../recipes/recipe.ts';
+import { RECIPES } from '#engine/recipes/index.ts';
+import type { Block, Language } from '#engine/recipes/recipe.ts';
 
 /* The recipes' syntax colours. They are computed at build time, so the page loads no highlighter. */
 

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, type RefObject, useEffect, useId, useRef, useState } from 'react';
+import { clamp } from '#common/utils/math.ts';
 import { useIsUnsaved } from '../../state/storage.ts';
 import { type HelpSection, isTyping, useHelpSection } from '../../ui/index.ts';
-import { clamp } from '../../utils/math.ts';
 import { useRoom } from '../lessons/roomStore.ts';
 import { areSingleKeysEnabled } from '../session/singleKeys.ts';
 import { MAX_HANDS } from './handRecord.ts';

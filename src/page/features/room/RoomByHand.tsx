@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useMemo, useState } from 'react';
-import type { Lesson } from '../../curriculum/lesson.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { Lesson } from '#engine/curriculum/lesson.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { usePollStore } from '../../state/pollStore.ts';
 import { useStored } from '../../state/storage.ts';
 import { Button, Dialog } from '../../ui/index.ts';

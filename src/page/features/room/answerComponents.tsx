@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react';
+import { sum } from '#common/utils/math.ts';
 import { CheckIcon, cx, VisuallyHidden } from '../../ui/index.ts';
-import { sum } from '../../utils/math.ts';
 import type { RoomAnswersProps, RoomResultProps } from '../lessons/roomStore.ts';
 import { useFitsPanel } from '../session/layout/useFitsPanel.ts';
 import { useAuthoredText } from '../session/useAuthoredText.ts';

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import { pollSchema } from '../../live-protocol/messages.ts';
+import { isObject } from '#common/utils/values.ts';
+import { pollSchema } from '#runs/live-protocol/messages.ts';
 import { migrateHandRecord } from '../../state/migrations/room.ts';
 import { saveFile } from '../../state/saveFile.ts';
 import { readStored, writeStored } from '../../state/storage.ts';
-import { isObject } from '../../utils/values.ts';
 import { listAnsweredPolls, listPlayedRuns, runSchema } from './recordedRuns.ts';
 import {
   getSummaryFileName,

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { getQuestionPreset, hasBet, hashQuestion } from '../../state/bets.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
 import { FORMER_QUESTIONS } from '../../state/migrations/formerQuestions.ts';

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { Poll, PresenterRun } from '../../live-protocol/messages.ts';
-import type { SessionState } from '../../playback/types.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { Poll, PresenterRun } from '#runs/live-protocol/messages.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { createLink } from '../../state/links.ts';
 import { isChangedRun } from '../../state/scenarioChanges.ts';
 import { getCounterfactualKeys } from '../../state/viewLink.ts';

@@ -1,6 +1,6 @@
+import { escapeHtml } from '#common/utils/text.ts';
+import { textFields } from '#worlds/registry/workshops/textFields.prepared.ts';
 import { areLinksTemporary, getPermanentUrl, type LiveHost, REPLAY_QUERY } from '../../state/absoluteUrl.ts';
-import { escapeHtml } from '../../utils/text.ts';
-import { textFields } from '../../worlds/registry/workshops/textFields.prepared.ts';
 import { GOAL_MET } from '../lessons/polls.ts';
 import type { ShownGame, ShownSetting } from '../lessons/tallies.ts';
 import type { AnsweredPoll, PlayedRun } from './recordedRuns.ts';

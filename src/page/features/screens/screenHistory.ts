@@ -1,4 +1,4 @@
-import { isObject } from '../../utils/values.ts';
+import { isObject } from '#common/utils/values.ts';
 
 /* Each screen has an entry in the browser's history, whose state survives a reload. */
 

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { StageAction } from '../../simulation/scenarios/types.ts';
+import type { StageAction } from '#engine/simulation/scenarios/types.ts';
 import { createIcon } from '../../ui/createIcon.tsx';
 import { BoltIcon, PauseProcessIcon, RestartIcon, ScissorsIcon } from '../../ui/index.ts';
 

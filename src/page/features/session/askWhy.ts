@@ -1,9 +1,9 @@
-import type { Question, WhySubject } from '../../narration/why.ts';
-import type { Session } from '../../playback/session.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import { isProgramRun } from '../../simulation/programs/protocol.ts';
-import { findFirstScriptDifference } from '../../simulation/scenarios/runDifference.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { Question, WhySubject } from '#engine/narration/why.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { isProgramRun } from '#engine/simulation/programs/protocol.ts';
+import { findFirstScriptDifference } from '#engine/simulation/scenarios/runDifference.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { closeWhy, sendToPanel } from '../../state/sidePanel/sidePanel.ts';
 import type { AskedScore, AskedStatus, WhyQuery } from '../../state/sidePanel/whyQuery.ts';
 import {

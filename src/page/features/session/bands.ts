@@ -1,9 +1,9 @@
-import { formatDuration, formatMs } from '../../format/duration.ts';
-import type { Frame } from '../../playback/types.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import type { Band } from '../../simulation/metrics/metric.ts';
-import { withDisplayNames, withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
-import type { World } from '../../simulation/scenarios/types.ts';
+import { formatDuration, formatMs } from '#common/format/duration.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { Band } from '#engine/simulation/metrics/metric.ts';
+import { withDisplayNames, withDisplayNamesCapitalised } from '#engine/simulation/scenarios/names.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
+import type { Frame } from '#runs/playback/types.ts';
 
 /** The timeline bands of all the world's metrics, up to this frame. */
 export function getBands(world: World, frame: Frame): readonly Band[] {

@@ -1,10 +1,10 @@
-import { formatCounted } from '../../format/format.ts';
-import type { Frame, SessionState } from '../../playback/types.ts';
-import type { MetricValue } from '../../simulation/metrics/metric.ts';
-import { applyTerms } from '../../simulation/scenarios/terms.ts';
+import { formatCounted } from '#common/format/format.ts';
+import type { MetricValue } from '#engine/simulation/metrics/metric.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
+import type { Frame, SessionState } from '#runs/playback/types.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
 import { getPlayground } from '../../state/worldModules.ts';
-import type { Outcome } from '../../worlds/shared/picture/outcome.ts';
 
 /** A smaller difference may be luck. */
 const MIN_CLEAR_SHARE = 0.2;

@@ -1,5 +1,5 @@
-import type { DareTracker } from '../../dares/dareTracker.ts';
-import type { Session } from '../../playback/session.ts';
+import type { DareTracker } from '#runs/dares/dareTracker.ts';
+import type { Session } from '#runs/playback/session.ts';
 
 /** The tracker behind a session's dare card, while the page has one. */
 export const dareTrackers = new WeakMap<Session, DareTracker>();

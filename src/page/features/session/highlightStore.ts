@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla';
-import { getTextAboutSide } from '../../narration/comparison.ts';
-import type { SessionState } from '../../playback/types.ts';
-import type { SideName } from '../../simulation/scenarios/types.ts';
+import { getTextAboutSide } from '#engine/narration/comparison.ts';
+import type { SideName } from '#engine/simulation/scenarios/types.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 
 type HighlightState = {
   /** The caption on screen. */

@@ -1,7 +1,7 @@
 import { createContext, use } from 'react';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import type { StageChoice } from '../../simulation/scenarios/linkFormat.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { StageChoice } from '#engine/simulation/scenarios/linkFormat.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { useSessionStore } from './useSession.ts';
 
 type OpenVariant = (scenario: Scenario, at: StageChoice & { readonly viewMicros: Micros }) => void;

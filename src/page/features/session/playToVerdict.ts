@@ -1,10 +1,10 @@
-import type { ValueSource } from '../../curriculum/placeholders.ts';
-import { createComparison } from '../../playback/comparison.ts';
-import { createSession } from '../../playback/session.ts';
-import { msToMicros } from '../../simulation/kernel/time.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import { isStep } from '../../simulation/scenarios/stageActions.ts';
-import type { Scenario, World } from '../../simulation/scenarios/types.ts';
+import type { ValueSource } from '#engine/curriculum/placeholders.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { isStep } from '#engine/simulation/scenarios/stageActions.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import { createComparison } from '#runs/playback/comparison.ts';
+import { createSession } from '#runs/playback/session.ts';
 import { isAnswerRevealed, isRuleMet, isRuleMissed, type VerdictRule } from '../../state/runProgress.ts';
 import { findAwaitedAction, performStageAction } from './actions.ts';
 

@@ -1,5 +1,5 @@
-import type { Command, WorldView } from '../../simulation/kernel/types.ts';
-import type { PlaygroundButton } from '../../worlds/shared/picture/setup.ts';
+import type { Command, WorldView } from '#engine/simulation/kernel/types.ts';
+import type { PlaygroundButton } from '#worlds/common/picture/setup.ts';
 
 /** Empty if the button has no target. */
 export function getPressCommands(button: PlaygroundButton, view: WorldView): readonly Command[] {

@@ -1,4 +1,4 @@
-import type { Session } from '../../playback/session.ts';
+import type { Session } from '#runs/playback/session.ts';
 
 /* The notice that says why a button did nothing. It's about the present, so it goes as soon as it's no longer true. */
 

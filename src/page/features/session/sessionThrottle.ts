@@ -1,9 +1,9 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Session } from '../../playback/session.ts';
-import type { SessionState } from '../../playback/types.ts';
+import { clamp } from '#common/utils/math.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { paintActionsFirst } from '../../state/paintFirst.ts';
 import { runOrDefer } from '../../ui/deferredUpdates.ts';
-import { clamp } from '../../utils/math.ts';
 
 /** While the run plays, values that only follow the clock are redrawn at most this often (wall time). */
 export const MIN_THROTTLE_MS = 100;

@@ -1,7 +1,7 @@
-import { getComparison } from '../../playback/comparison.ts';
-import type { Session } from '../../playback/session.ts';
-import type { SessionState } from '../../playback/types.ts';
-import type { SideName } from '../../simulation/scenarios/types.ts';
+import type { SideName } from '#engine/simulation/scenarios/types.ts';
+import { getComparison } from '#runs/playback/comparison.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 
 /** The session that plays one side of the page's comparison. */
 export const getSideSession = (first: Session, side: SideName): Session =>

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
-import { getComparison } from '../../playback/comparison.ts';
-import type { Session } from '../../playback/session.ts';
+import { getComparison } from '#runs/playback/comparison.ts';
+import type { Session } from '#runs/playback/session.ts';
 
 /** The second session of a comparison; undefined if the scenario is not a comparison. */
 export function useSecondSession(first: Session): Session | undefined {

@@ -1,8 +1,8 @@
 import { createContext, useCallback, useContext, useRef, useSyncExternalStore } from 'react';
-import type { Session } from '../../playback/session.ts';
-import { getSpeedFactor } from '../../playback/slowMotion.ts';
-import type { Frame, SessionActions, SessionState } from '../../playback/types.ts';
-import { invariant } from '../../simulation/kernel/invariant.ts';
+import { invariant } from '#engine/simulation/kernel/invariant.ts';
+import type { Session } from '#runs/playback/session.ts';
+import { getSpeedFactor } from '#runs/playback/slowMotion.ts';
+import type { Frame, SessionActions, SessionState } from '#runs/playback/types.ts';
 import { subscribeDeferred } from '../../state/paintFirst.ts';
 import { isMoving, MIN_THROTTLE_MS, subscribeThrottled } from './sessionThrottle.ts';
 

@@ -1,5 +1,5 @@
-import { microsToMs } from '../../simulation/kernel/time.ts';
-import type { LinkView } from '../../simulation/scenarios/linkFormat.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import type { LinkView } from '#engine/simulation/scenarios/linkFormat.ts';
 import { createLink } from '../../state/links.ts';
 import { writeStoryLink } from '../../state/storyLink.ts';
 import { useSession } from './useSession.ts';

@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import type { TimeWindow } from '../../scene/spaceTime/timeWindow.ts';
+import type { TimeWindow } from '#engine/scene/spaceTime/timeWindow.ts';
 
 /** The time range that the Messages view shows. The timeline draws a frame around it, and moves it with `show`. */
 export type VisibleRange = { readonly window: TimeWindow; readonly show: (window: TimeWindow) => void };

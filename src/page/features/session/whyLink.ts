@@ -1,6 +1,6 @@
-import type { Question } from '../../narration/why.ts';
-import { microsToMs } from '../../simulation/kernel/time.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
+import type { Question } from '#engine/narration/why.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 import type { AskedStatus } from '../../state/sidePanel/whyQuery.ts';
 
 /** A link's `why` key: the topic, and when it was asked. The other times follow only where they differ from that. */

@@ -1,11 +1,11 @@
-import type { LinkView } from '../../simulation/scenarios/linkFormat.ts';
-import type { Problem, Scenario } from '../../simulation/scenarios/types.ts';
-import { asSentence } from '../../simulation/scenarios/validation.ts';
+import type { LinkView } from '#engine/simulation/scenarios/linkFormat.ts';
+import type { Problem, Scenario } from '#engine/simulation/scenarios/types.ts';
+import { asSentence } from '#engine/simulation/scenarios/validation.ts';
+import { lessons } from '#worlds/registry/lessons.ts';
+import { library } from '#worlds/registry/library.ts';
 import { createLink } from '../../state/links.ts';
 import { LONG_RUN_KEY } from '../../state/longRuns.ts';
 import { ErrorMessage, LinkButton, UpdateGate } from '../../ui/index.ts';
-import { lessons } from '../../worlds/registry/lessons.ts';
-import { library } from '../../worlds/registry/library.ts';
 import styles from './BadLink.module.css';
 import { OpenFileButton } from './OpenFileButton.tsx';
 

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import { formatPlaybackClock } from '../../format/clock.ts';
+import { formatPlaybackClock } from '#common/format/clock.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
 import { getShownView } from '../../state/offeredViews.ts';
 import { saveFile } from '../../state/saveFile.ts';

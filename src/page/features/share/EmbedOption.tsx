@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { escapeHtml } from '#common/utils/text.ts';
 import { areLinksTemporary, getPermanentUrl } from '../../state/absoluteUrl.ts';
 import { getCurrentTitle } from '../../state/catalogues.ts';
 import { createLink } from '../../state/links.ts';
@@ -6,7 +7,6 @@ import { useLiveSession } from '../../state/liveSession.ts';
 import { getViewKeys } from '../../state/viewLink.ts';
 import { copyText, describeManualCopy } from '../../ui/clipboard.ts';
 import { Button } from '../../ui/index.ts';
-import { escapeHtml } from '../../utils/text.ts';
 import { ShareOption } from './ShareOption.tsx';
 import type { ShareOptionProps } from './types.ts';
 

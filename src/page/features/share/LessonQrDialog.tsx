@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
-import type { Lesson } from '../../curriculum/lesson.ts';
-import type { PlacedStep } from '../../curriculum/lessonPath.ts';
-import type { Plan } from '../../curriculum/plan.ts';
+import type { Lesson } from '#engine/curriculum/lesson.ts';
+import type { PlacedStep } from '#engine/curriculum/lessonPath.ts';
+import type { Plan } from '#engine/curriculum/plan.ts';
 import { getLiveUrl } from '../../state/absoluteUrl.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import { getPlanLink } from '../../state/workshopAddress.ts';

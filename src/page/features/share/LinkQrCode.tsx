@@ -1,4 +1,4 @@
-import type { LinkClass } from '../../simulation/scenarios/linkFormat.ts';
+import type { LinkClass } from '#engine/simulation/scenarios/linkFormat.ts';
 import { QrCode } from '../../ui/QrCode.tsx';
 import styles from './ShareDialog.module.css';
 

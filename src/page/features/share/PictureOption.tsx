@@ -1,4 +1,4 @@
-import { MAX_LINK_LENGTH } from '../../simulation/scenarios/linkFormat.ts';
+import { MAX_LINK_LENGTH } from '#engine/simulation/scenarios/linkFormat.ts';
 import { getPermanentUrl } from '../../state/absoluteUrl.ts';
 import { getCurrentTitle } from '../../state/catalogues.ts';
 import { useLiveSession } from '../../state/liveSession.ts';

@@ -1,5 +1,5 @@
 import { Fragment, type ReactNode, useState } from 'react';
-import { linkClass } from '../../simulation/scenarios/linkFormat.ts';
+import { linkClass } from '#engine/simulation/scenarios/linkFormat.ts';
 import { copyText } from '../../ui/clipboard.ts';
 import { Button, cx, Dialog, LinkIcon, StatusLine } from '../../ui/index.ts';
 import { QrCode } from '../../ui/QrCode.tsx';

@@ -1,11 +1,11 @@
 import { type ReactNode, useId, useMemo, useRef, useState } from 'react';
-import { formatPlaybackClock } from '../../format/clock.ts';
-import { formatCounted } from '../../format/format.ts';
-import type { Session } from '../../playback/session.ts';
-import type { SessionState } from '../../playback/types.ts';
-import { microsToMs, msToMicros } from '../../simulation/kernel/time.ts';
-import { linkClass } from '../../simulation/scenarios/linkFormat.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { formatPlaybackClock } from '#common/format/clock.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import { linkClass } from '#engine/simulation/scenarios/linkFormat.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { areLinksTemporary, getLiveUrl, getPermanentUrl } from '../../state/absoluteUrl.ts';
 import { getCurrentTitle } from '../../state/catalogues.ts';
 import { isRound } from '../../state/gameRound.ts';

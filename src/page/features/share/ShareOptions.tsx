@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { SessionState } from '../../playback/types.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
 import { getShownView } from '../../state/offeredViews.ts';
 import { StatusLine } from '../../ui/index.ts';

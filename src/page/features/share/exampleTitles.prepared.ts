@@ -1,4 +1,4 @@
-import { failureTextsByWorld } from '../../worlds/registry/failureTexts.ts';
+import { failureTextsByWorld } from '#worlds/registry/failureTexts.ts';
 
 /** The titles of the failures' examples that are no library scenarios. Evaluated at build time. */
 export const exampleTitles: readonly string[] = [

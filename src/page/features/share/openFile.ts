@@ -1,3 +1,16 @@
+import type { Catalogue } from '#engine/simulation/scenarios/catalogue.ts';
+import { checkLesson, linkToLesson, withoutPresenterNotes } from '#engine/simulation/scenarios/customLesson.ts';
+import { isJsonObject } from '#engine/simulation/scenarios/json.ts';
+import { withCurrentLibraryTexts } from '#engine/simulation/scenarios/migrations/libraryTexts.ts';
+import {
+  MAX_SCENARIO_FILE_BYTES,
+  parseScenarioText,
+  readFileText,
+  refuseLargeFile,
+} from '#engine/simulation/scenarios/scenarioFile.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import type { Checked, Json } from '#engine/simulation/scenarios/types.ts';
+import { asSentence } from '#engine/simulation/scenarios/validation.ts';
 import {
   describeForeignFile,
   describeOversizedLog,
@@ -5,20 +18,8 @@ import {
   MAX_LOG_BYTES,
   NOT_A_LOG,
   SNIFF_BYTES,
-} from '../../log-parser/file/isLog.ts';
-import type { Catalogue } from '../../simulation/scenarios/catalogue.ts';
-import { checkLesson, linkToLesson, withoutPresenterNotes } from '../../simulation/scenarios/customLesson.ts';
-import { isJsonObject } from '../../simulation/scenarios/json.ts';
-import { withCurrentLibraryTexts } from '../../simulation/scenarios/migrations/libraryTexts.ts';
-import {
-  MAX_SCENARIO_FILE_BYTES,
-  parseScenarioText,
-  readFileText,
-  refuseLargeFile,
-} from '../../simulation/scenarios/scenarioFile.ts';
-import { checkScenario } from '../../simulation/scenarios/schema.ts';
-import type { Checked, Json } from '../../simulation/scenarios/types.ts';
-import { asSentence } from '../../simulation/scenarios/validation.ts';
+} from '#tools/log-parser/file/isLog.ts';
+import { getWorldIdFromInput } from '#worlds/registry/inputWorld.ts';
 import { getLoadedPreset, getLoadedWorld, loadCatalogue } from '../../state/catalogues.ts';
 import { useFileDialog } from '../../state/fileDialog.ts';
 import { readFileView } from '../../state/fileView.ts';
@@ -28,7 +29,6 @@ import { openAfresh } from '../../state/navigation.ts';
 import { toStoryLink } from '../../state/route.ts';
 import { createLessonKey, getSavedLessonLink, readLessons, saveLesson } from '../../state/savedLessons.ts';
 import { NewVersionError } from '../../ui/index.ts';
-import { getWorldIdFromInput } from '../../worlds/registry/inputWorld.ts';
 import { readLogFile } from '../log-import/readLogFile.ts';
 import { holdsWork, openWorkFile } from '../work/lazyWork.ts';
 import type { InputFile } from '../work/workFile.ts';

@@ -1,4 +1,4 @@
-import { MAX_LINK_LENGTH } from '../../simulation/scenarios/linkFormat.ts';
+import { MAX_LINK_LENGTH } from '#engine/simulation/scenarios/linkFormat.ts';
 
 /*
  * Stores a run's link in a PNG `tEXt` chunk (https://www.w3.org/TR/png-3/#11tEXt). A PNG is a signature followed by

@@ -1,7 +1,7 @@
-import type { LinkView } from '../../simulation/scenarios/linkFormat.ts';
-import { writeView } from '../../simulation/scenarios/linkPacking.ts';
-import { withRemovedFields } from '../../simulation/scenarios/scenario.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { LinkView } from '#engine/simulation/scenarios/linkFormat.ts';
+import { writeView } from '#engine/simulation/scenarios/linkPacking.ts';
+import { withRemovedFields } from '#engine/simulation/scenarios/scenario.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
 
 /** A run's file is its scenario, with the field `view` that `readFileView` reads. */

@@ -1,6 +1,6 @@
-import { findReplayKind } from '../../config-check/replayTexts.ts';
-import { sortedJson } from '../../simulation/scenarios/json.ts';
-import type { Json, Scenario } from '../../simulation/scenarios/types.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import type { Json, Scenario } from '#engine/simulation/scenarios/types.ts';
+import { findReplayKind } from '#tools/config-check/replayTexts.ts';
 import { getCatalogue, getLoadedPreset } from '../../state/catalogues.ts';
 import { POLICY_COMPARISON_TITLE } from '../game/round.ts';
 import { exampleTitles } from './exampleTitles.prepared.ts';

@@ -1,6 +1,7 @@
-import type { SessionState } from '../../playback/types.ts';
-import type { LinkView } from '../../simulation/scenarios/linkFormat.ts';
-import { isPlaygroundPreset } from '../../simulation/scenarios/playgroundPreset.ts';
+import type { LinkView } from '#engine/simulation/scenarios/linkFormat.ts';
+import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
+import type { SessionState } from '#runs/playback/types.ts';
+import { isListed } from '#worlds/registry/worldIndex.ts';
 import { getOtherSiteUrl, isServedLive } from '../../state/absoluteUrl.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
 import { isRound } from '../../state/gameRound.ts';
@@ -12,7 +13,6 @@ import { listTextKeys, readSavedText } from '../../state/texts/savedText.ts';
 import { RULE_PREFIX } from '../../state/texts/textKeys.ts';
 import { getCounterfactualKeys } from '../../state/viewLink.ts';
 import { getPlayground } from '../../state/worldModules.ts';
-import { isListed } from '../../worlds/registry/worldIndex.ts';
 import { toWorkshopPageId, toWorldPageId } from './previewPages.ts';
 import { getScenarioAuthor } from './scenarioAuthor.ts';
 

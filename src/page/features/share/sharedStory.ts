@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
-import type { SessionState } from '../../playback/types.ts';
-import { microsToMs } from '../../simulation/kernel/time.ts';
-import { isPlaygroundPreset } from '../../simulation/scenarios/playgroundPreset.ts';
-import { differingParameters } from '../../simulation/scenarios/scenario.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
+import { differingParameters } from '#engine/simulation/scenarios/scenario.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
 import { PLAYGROUND_PANEL_ID } from '../../state/panelIds.ts';
 import { useStory } from '../session/analysis/useStory.ts';

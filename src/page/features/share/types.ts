@@ -1,4 +1,4 @@
-import type { SessionState } from '../../playback/types.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 
 export type SharedStory = {
   /** The fragment that opens the story. */

@@ -1,6 +1,6 @@
 import { memo, useRef } from 'react';
-import { spellOut } from '../../format/spoken.ts';
-import type { DescribedProcess } from '../../scene/scene.ts';
+import { spellOut } from '#common/format/spoken.ts';
+import type { DescribedProcess } from '#engine/scene/scene.ts';
 import { VisuallyHidden } from '../../ui/index.ts';
 import { useSession } from '../session/useSession.ts';
 

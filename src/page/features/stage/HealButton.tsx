@@ -1,4 +1,4 @@
-import { getMendCommands } from '../../simulation/scenarios/cutPartition.ts';
+import { getMendCommands } from '#engine/simulation/scenarios/cutPartition.ts';
 import { Button } from '../../ui/index.ts';
 import { useSessionStore } from '../session/useSession.ts';
 import styles from './Stage.module.css';

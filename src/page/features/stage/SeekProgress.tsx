@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { getComparison } from '../../playback/comparison.ts';
+import { getComparison } from '#runs/playback/comparison.ts';
 import { Button } from '../../ui/index.ts';
 import { useSecondSession } from '../session/useSecondSession.ts';
 import { useSessionStore } from '../session/useSession.ts';

@@ -1,8 +1,8 @@
 import { type RefObject, useCallback, useLayoutEffect, useRef } from 'react';
-import { isFrameDue } from '../../playback/frameLimiter.ts';
-import { getSpeedFactor } from '../../playback/slowMotion.ts';
-import type { Size } from '../../scene/parts/box.ts';
-import type { Scene, SceneNode } from '../../scene/scene.ts';
+import type { Size } from '#engine/scene/parts/box.ts';
+import type { Scene, SceneNode } from '#engine/scene/scene.ts';
+import { isFrameDue } from '#runs/playback/frameLimiter.ts';
+import { getSpeedFactor } from '#runs/playback/slowMotion.ts';
 import { useSidePanel, useWhyQuery } from '../../state/sidePanel/sidePanel.ts';
 import { cx, useMediaQuery } from '../../ui/index.ts';
 import { highlightStore } from '../session/highlightStore.ts';

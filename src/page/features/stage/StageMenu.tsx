@@ -1,8 +1,8 @@
 import { useContext } from 'react';
-import type { Command } from '../../simulation/kernel/types.ts';
-import { getMachineProcess, hasStatechart } from '../../simulation/machines/machineProcess.ts';
-import { isProgramRun } from '../../simulation/programs/protocol.ts';
-import { withDisplayNames, withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
+import type { Command } from '#engine/simulation/kernel/types.ts';
+import { getMachineProcess, hasStatechart } from '#engine/simulation/machines/machineProcess.ts';
+import { isProgramRun } from '#engine/simulation/programs/protocol.ts';
+import { withDisplayNames, withDisplayNamesCapitalised } from '#engine/simulation/scenarios/names.ts';
 import { useFollowing } from '../../state/liveSession.ts';
 import { CrossIcon, LinkIcon, Menu, type MenuItem } from '../../ui/index.ts';
 import { performAtPlayhead } from '../session/actions.ts';

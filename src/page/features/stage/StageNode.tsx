@@ -1,7 +1,7 @@
 import { type KeyboardEvent, memo } from 'react';
-import { spellOut } from '../../format/spoken.ts';
-import type { SceneNode } from '../../scene/scene.ts';
-import type { Address } from '../../simulation/kernel/types.ts';
+import { spellOut } from '#common/format/spoken.ts';
+import type { SceneNode } from '#engine/scene/scene.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { cx } from '../../ui/index.ts';
 import styles from './Stage.module.css';
 import { SvgMarks } from './SvgMarks.tsx';

@@ -1,5 +1,5 @@
 import { memo, useLayoutEffect, useRef } from 'react';
-import type { Mark } from '../../scene/scene.ts';
+import type { Mark } from '#engine/scene/scene.ts';
 import { reconcileMarks } from './reconcileMarks.ts';
 
 /** Renders marks as SVG elements, outside React's reconciliation. */

@@ -1,8 +1,8 @@
 import { memo, useEffect, useId, useLayoutEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
-import type { SceneDescription } from '../../scene/buildScene.ts';
-import type { Viewport } from '../../scene/scene.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { SceneDescription } from '#engine/scene/buildScene.ts';
+import type { Viewport } from '#engine/scene/scene.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { getWorldModule } from '../../state/worldModules.ts';
 import { useAfterPaint } from '../../ui/afterPaint.ts';
 import { cx, Lazy, lazyComponent, VisuallyHidden } from '../../ui/index.ts';

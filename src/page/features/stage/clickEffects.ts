@@ -1,7 +1,7 @@
-import type { SessionState } from '../../playback/types.ts';
-import type { DataSubject } from '../../scene/scene.ts';
-import type { Address, Command, InFlight } from '../../simulation/kernel/types.ts';
-import { getCommands } from '../../simulation/scenarios/commands.ts';
+import type { DataSubject } from '#engine/scene/scene.ts';
+import type { Address, Command, InFlight } from '#engine/simulation/kernel/types.ts';
+import { getCommands } from '#engine/simulation/scenarios/commands.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { hasBegun } from '../../state/runProgress.ts';
 import { findAwaitedAction } from '../session/actions.ts';
 import type { SceneController } from './sceneController.ts';

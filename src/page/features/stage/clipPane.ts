@@ -1,7 +1,7 @@
-import type { Session } from '../../playback/session.ts';
-import type { SceneDescription } from '../../scene/buildScene.ts';
-import type { Size } from '../../scene/parts/box.ts';
-import type { SceneNode } from '../../scene/scene.ts';
+import type { SceneDescription } from '#engine/scene/buildScene.ts';
+import type { Size } from '#engine/scene/parts/box.ts';
+import type { SceneNode } from '#engine/scene/scene.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { createCanvasRenderer } from './drawing.ts';
 import { paintMarks, type StyleResolver } from './paintMarks.ts';
 import { createRendererClient } from './rendererClient.ts';

@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import type { Address } from '../../simulation/kernel/types.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 
 const NONE: readonly Address[] = [];
 

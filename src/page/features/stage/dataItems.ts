@@ -1,11 +1,11 @@
-import type { SessionState } from '../../playback/types.ts';
-import { getDataAreas } from '../../scene/hitTest.ts';
-import type { DataSubject, SceneObject } from '../../scene/scene.ts';
-import type { Address } from '../../simulation/kernel/types.ts';
-import { type CardSubject, formatCardSubject } from '../../simulation/scenarios/cardSubject.ts';
-import { getJobName, withDisplayNames } from '../../simulation/scenarios/names.ts';
-import { applyTerms } from '../../simulation/scenarios/terms.ts';
-import { capitalize } from '../../utils/text.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { getDataAreas } from '#engine/scene/hitTest.ts';
+import type { DataSubject, SceneObject } from '#engine/scene/scene.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { type CardSubject, formatCardSubject } from '#engine/simulation/scenarios/cardSubject.ts';
+import { getJobName, withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import type { SceneController } from './sceneController.ts';
 
 type DataItem = {

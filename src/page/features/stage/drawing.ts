@@ -1,9 +1,9 @@
-import { formatNumber } from '../../format/format.ts';
-import { pointOnEdge } from '../../scene/edges.ts';
-import { boundsOfPoints, getMarkBounds } from '../../scene/markBounds.ts';
-import { type Box, centredBox, inflate, type Point, type Size } from '../../scene/parts/box.ts';
-import type { EdgeFlow, Gauge, Mark, Mask, Sprite } from '../../scene/scene.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
+import { formatNumber } from '#common/format/format.ts';
+import { pointOnEdge } from '#engine/scene/edges.ts';
+import { boundsOfPoints, getMarkBounds } from '#engine/scene/markBounds.ts';
+import { type Box, centredBox, inflate, type Point, type Size } from '#engine/scene/parts/box.ts';
+import type { EdgeFlow, Gauge, Mark, Mask, Sprite } from '#engine/scene/scene.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 import { createFlowTracker, type SmoothedFlow } from './flows.ts';
 import { getGaugeFraction } from './gauge.ts';
 import { clearAndClip, createCachedLayer, toDevicePixels } from './layer.ts';

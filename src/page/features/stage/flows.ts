@@ -1,4 +1,4 @@
-import type { EdgeFlow } from '../../scene/scene.ts';
+import type { EdgeFlow } from '#engine/scene/scene.ts';
 
 /** A flow as drawn: the smoothed number of messages on the edge, and their rate per second if it is known. */
 export type SmoothedFlow = Pick<EdgeFlow, 'key' | 'd' | 'at'> & {

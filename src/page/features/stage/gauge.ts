@@ -1,6 +1,6 @@
-import type { Gauge, Mark } from '../../scene/scene.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import { clamp } from '../../utils/math.ts';
+import { clamp } from '#common/utils/math.ts';
+import type { Gauge, Mark } from '#engine/scene/scene.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 
 /** With reduced motion, a gauge moves in this many discrete steps. */
 const REDUCED_MOTION_STEPS = 12;

@@ -1,6 +1,6 @@
-import { getMarkBounds } from '../../scene/markBounds.ts';
-import { type Box, overlap, type Size } from '../../scene/parts/box.ts';
-import type { Mark } from '../../scene/scene.ts';
+import { getMarkBounds } from '#engine/scene/markBounds.ts';
+import { type Box, overlap, type Size } from '#engine/scene/parts/box.ts';
+import type { Mark } from '#engine/scene/scene.ts';
 import { paintMarks, type StyleResolver } from './paintMarks.ts';
 
 type LayerUpdate = { readonly canvas: OffscreenCanvas; readonly dirtyRects: readonly Box[] };

@@ -1,4 +1,4 @@
-import type { LegendEntry } from '../../scene/scene.ts';
+import type { LegendEntry } from '#engine/scene/scene.ts';
 
 /** Wall-clock time, so that an entry can be read at any playback speed. */
 const LINGER_MS = 6_000;

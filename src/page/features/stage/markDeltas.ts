@@ -1,4 +1,4 @@
-import type { Mark } from '../../scene/scene.ts';
+import type { Mark } from '#engine/scene/scene.ts';
 
 /**
  * A mark encoded as a delta against the previous marks. An unchanged mark (the same object) is just its key, or its

@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import type { Session } from '../../playback/session.ts';
+import type { Session } from '#runs/playback/session.ts';
 import type { Anchor } from '../../ui/index.ts';
 import type { StageTarget } from './clickEffects.ts';
 

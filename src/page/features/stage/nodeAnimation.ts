@@ -1,5 +1,5 @@
-import { type Box, getCentre, type Point } from '../../scene/parts/box.ts';
-import type { SceneNode } from '../../scene/scene.ts';
+import { type Box, getCentre, type Point } from '#engine/scene/parts/box.ts';
+import type { SceneNode } from '#engine/scene/scene.ts';
 
 export const NODE_MOVE_MS = 320;
 /** Smaller moves are not animated. */

@@ -1,5 +1,5 @@
-import type { Box } from '../../scene/parts/box.ts';
-import type { SceneNode } from '../../scene/scene.ts';
+import type { Box } from '#engine/scene/parts/box.ts';
+import type { SceneNode } from '#engine/scene/scene.ts';
 
 /** In layout units. */
 const MAX_OUTSET = 4;

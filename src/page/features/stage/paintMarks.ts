@@ -1,5 +1,5 @@
-import { parseTransform } from '../../scene/parts/transform.ts';
-import type { Mark } from '../../scene/scene.ts';
+import { parseTransform } from '#engine/scene/parts/transform.ts';
+import type { Mark } from '#engine/scene/scene.ts';
 
 /** Resolves a CSS colour or font, such as `var(--text)`, to a value that a canvas accepts. */
 export type StyleResolver = (css: string) => string;

@@ -1,6 +1,6 @@
 import { easeQuadOut } from 'd3-ease';
-import { type Box, getCentre } from '../../scene/parts/box.ts';
-import type { SceneNode } from '../../scene/scene.ts';
+import { type Box, getCentre } from '#engine/scene/parts/box.ts';
+import type { SceneNode } from '#engine/scene/scene.ts';
 import type { StyleResolver } from './paintMarks.ts';
 
 export const PULSE_MS = 600;

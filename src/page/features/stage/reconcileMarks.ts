@@ -1,4 +1,4 @@
-import type { Mark } from '../../scene/scene.ts';
+import type { Mark } from '#engine/scene/scene.ts';
 import styles from './Stage.module.css';
 
 type RenderedMark = { readonly mark: Mark; readonly element: SVGElement };

@@ -3,9 +3,9 @@ import {
   createMessageMarks,
   getSpriteColour,
   getSpriteRadius,
-} from '../../scene/messageMarks.ts';
-import type { Box, Point } from '../../scene/parts/box.ts';
-import type { Gauge, Mark, MessageAppearance, Scene, SceneObject, Sprite } from '../../scene/scene.ts';
+} from '#engine/scene/messageMarks.ts';
+import type { Box, Point } from '#engine/scene/parts/box.ts';
+import type { Gauge, Mark, MessageAppearance, Scene, SceneObject, Sprite } from '#engine/scene/scene.ts';
 import type { EncodedSprite, FrameState } from './drawing.ts';
 import { diffMarks, type MarkDelta } from './markDeltas.ts';
 import type { StyleResolver } from './paintMarks.ts';

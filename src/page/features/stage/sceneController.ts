@@ -1,8 +1,6 @@
 import { createStore } from 'zustand/vanilla';
-import { getRecentDrops } from '../../playback/folds.ts';
-import type { Session } from '../../playback/session.ts';
-import { getSpeedFactor } from '../../playback/slowMotion.ts';
-import type { SessionState } from '../../playback/types.ts';
+import { toSentenceCase } from '#common/utils/text.ts';
+import { isSameList } from '#common/utils/values.ts';
 import {
   buildScene,
   getLayoutKey,
@@ -10,17 +8,19 @@ import {
   type SceneDescription,
   type SceneLayout,
   type SceneOptions,
-} from '../../scene/buildScene.ts';
-import { getDrawnLinks } from '../../scene/cuts.ts';
-import { findMentions, type Mentions } from '../../scene/mentions.ts';
-import type { Box, Size } from '../../scene/parts/box.ts';
-import { placeOverlay } from '../../scene/placeOverlay.ts';
-import type { Scene, SceneNode, SceneObject, Viewport } from '../../scene/scene.ts';
-import type { Address, InFlight } from '../../simulation/kernel/types.ts';
+} from '#engine/scene/buildScene.ts';
+import { getDrawnLinks } from '#engine/scene/cuts.ts';
+import { findMentions, type Mentions } from '#engine/scene/mentions.ts';
+import type { Box, Size } from '#engine/scene/parts/box.ts';
+import { placeOverlay } from '#engine/scene/placeOverlay.ts';
+import type { Scene, SceneNode, SceneObject, Viewport } from '#engine/scene/scene.ts';
+import type { Address, InFlight } from '#engine/simulation/kernel/types.ts';
+import { getRecentDrops } from '#runs/playback/folds.ts';
+import type { Session } from '#runs/playback/session.ts';
+import { getSpeedFactor } from '#runs/playback/slowMotion.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { isBetOpen } from '../../state/runProgress.ts';
 import { runOrDefer } from '../../ui/deferredUpdates.ts';
-import { toSentenceCase } from '../../utils/text.ts';
-import { isSameList } from '../../utils/values.ts';
 import { createLegendDebouncer } from './legendDebouncer.ts';
 
 /** The part of a scene that React renders. Only events change it, and never all of it. */

@@ -1,8 +1,8 @@
 import { easeBackOut, easeQuadInOut, easeQuadOut } from 'd3-ease';
-import { getMarkBounds } from '../../scene/markBounds.ts';
-import { distanceToBox } from '../../scene/parts/box.ts';
-import { interpolateTransform } from '../../scene/parts/transform.ts';
-import type { Mark } from '../../scene/scene.ts';
+import { getMarkBounds } from '#engine/scene/markBounds.ts';
+import { distanceToBox } from '#engine/scene/parts/box.ts';
+import { interpolateTransform } from '#engine/scene/parts/transform.ts';
+import type { Mark } from '#engine/scene/scene.ts';
 import { getInverseTransform, NODE_MOVE_MS } from './nodeAnimation.ts';
 
 /** Which changes are animated: none, only node positions, or also cards and crowns. */

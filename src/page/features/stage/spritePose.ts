@@ -1,8 +1,8 @@
-import { pointOnEdge } from '../../scene/edges.ts';
-import type { Point } from '../../scene/parts/box.ts';
-import type { Sprite } from '../../scene/scene.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import { clamp } from '../../utils/math.ts';
+import { clamp } from '#common/utils/math.ts';
+import { pointOnEdge } from '#engine/scene/edges.ts';
+import type { Point } from '#engine/scene/parts/box.ts';
+import type { Sprite } from '#engine/scene/scene.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 
 /** A sprite's position and opacity at a point in time. */
 export type SpritePose = Point & {

@@ -1,10 +1,10 @@
-import type { SessionState } from '../../playback/types.ts';
-import { distanceToEdge } from '../../scene/cuts.ts';
-import { findDataArea, findSprite, getDataAreas } from '../../scene/hitTest.ts';
-import { contains, distance, distanceToBox, type Point } from '../../scene/parts/box.ts';
-import type { DataArea, Scene, SceneNode, Sprite } from '../../scene/scene.ts';
-import { distanceToBody, findNearest, findToolTarget } from '../../scene/toolTargets.ts';
-import { getSpritePosition } from '../../scene/traffic.ts';
+import { distanceToEdge } from '#engine/scene/cuts.ts';
+import { findDataArea, findSprite, getDataAreas } from '#engine/scene/hitTest.ts';
+import { contains, distance, distanceToBox, type Point } from '#engine/scene/parts/box.ts';
+import type { DataArea, Scene, SceneNode, Sprite } from '#engine/scene/scene.ts';
+import { distanceToBody, findNearest, findToolTarget } from '#engine/scene/toolTargets.ts';
+import { getSpritePosition } from '#engine/scene/traffic.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { type ClickContext, getClickEffect, isClickAwaited, type StageTarget } from './clickEffects.ts';
 import type { PointerKind } from './tools/tools.ts';
 

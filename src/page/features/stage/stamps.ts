@@ -1,4 +1,4 @@
-import type { Mark } from '../../scene/scene.ts';
+import type { Mark } from '#engine/scene/scene.ts';
 import { paintMarks, type StyleResolver } from './paintMarks.ts';
 
 /** Identifies a stamp or a path in messages to the renderer. */

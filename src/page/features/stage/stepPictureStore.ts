@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import type { SceneDescription } from '../../scene/sceneDescription.ts';
+import type { SceneDescription } from '#engine/scene/sceneDescription.ts';
 
 /** The picture that the open lesson step shows instead of its world's own. */
 const useStepPictureStore = create<{ readonly picture?: SceneDescription | undefined }>(() => ({}));

@@ -1,15 +1,15 @@
-import { getRecentDrops } from '../../playback/folds.ts';
-import type { Frame } from '../../playback/types.ts';
 import {
   buildScene,
   layoutScene,
   type SceneDescription,
   type SceneLayout,
   type SceneOptions,
-} from '../../scene/buildScene.ts';
-import { createLostMessageMarks, createMessageMarks } from '../../scene/messageMarks.ts';
-import type { Size } from '../../scene/parts/box.ts';
-import type { Mark, Sprite } from '../../scene/scene.ts';
+} from '#engine/scene/buildScene.ts';
+import { createLostMessageMarks, createMessageMarks } from '#engine/scene/messageMarks.ts';
+import type { Size } from '#engine/scene/parts/box.ts';
+import type { Mark, Sprite } from '#engine/scene/scene.ts';
+import { getRecentDrops } from '#runs/playback/folds.ts';
+import type { Frame } from '#runs/playback/types.ts';
 import { gaugeToMark } from './gauge.ts';
 import { getSpritePose } from './spritePose.ts';
 

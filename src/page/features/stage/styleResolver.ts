@@ -1,4 +1,4 @@
-import { parseLightDark } from '../../scene/parts/hue.ts';
+import { parseLightDark } from '#engine/scene/parts/hue.ts';
 import type { StyleResolver } from './paintMarks.ts';
 
 /**

@@ -1,6 +1,6 @@
 import type { PointerEvent } from 'react';
 import { createStore } from 'zustand/vanilla';
-import { distance, type Point } from '../../scene/parts/box.ts';
+import { distance, type Point } from '#engine/scene/parts/box.ts';
 import type { ClickContext, StageTarget } from './clickEffects.ts';
 import type { PointerKind } from './tools/tools.ts';
 

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type RefObject, useCallback, useState } from 'react';
-import { type Direction, findNeighbour } from '../../scene/hitTest.ts';
-import type { Address } from '../../simulation/kernel/types.ts';
+import { type Direction, findNeighbour } from '#engine/scene/hitTest.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { MenuTarget } from './menuStore.ts';
 import type { SceneController } from './sceneController.ts';
 

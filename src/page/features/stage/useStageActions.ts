@@ -1,6 +1,6 @@
 import { type RefObject, useEffect, useMemo } from 'react';
-import type { Session } from '../../playback/session.ts';
-import type { Address, Command } from '../../simulation/kernel/types.ts';
+import type { Address, Command } from '#engine/simulation/kernel/types.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { useFollowing } from '../../state/liveSession.ts';
 import type { Anchor } from '../../ui/index.ts';
 import { performAndResume, tapNode } from '../session/actions.ts';

@@ -1,8 +1,8 @@
 import { type MouseEvent, type PointerEvent, type RefObject, useContext, useEffect, useRef, useState } from 'react';
-import type { Session } from '../../playback/session.ts';
-import { nodeAt } from '../../scene/hitTest.ts';
-import type { Point } from '../../scene/parts/box.ts';
-import { findCrossedLinks } from '../../scene/toolTargets.ts';
+import { nodeAt } from '#engine/scene/hitTest.ts';
+import type { Point } from '#engine/scene/parts/box.ts';
+import { findCrossedLinks } from '#engine/scene/toolTargets.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { useSidePanel } from '../../state/sidePanel/sidePanel.ts';
 import type { Anchor } from '../../ui/index.ts';
 import { canTap, tapNode } from '../session/actions.ts';

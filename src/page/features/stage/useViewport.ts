@@ -1,5 +1,5 @@
 import { type RefObject, useLayoutEffect, useState } from 'react';
-import type { Viewport } from '../../scene/scene.ts';
+import type { Viewport } from '#engine/scene/scene.ts';
 import { useIsPhone, useMediaQuery } from '../../ui/index.ts';
 
 /** The ruler element is this many units wide, so that a fractional unit size survives rounding. */

@@ -1,7 +1,7 @@
 import { type CSSProperties, type ReactNode, useId } from 'react';
-import { type FixTrial, isGoodNews, type Story } from '../../stories/story.ts';
+import { maxOf } from '#common/utils/math.ts';
+import { type FixTrial, isGoodNews, type Story } from '#runs/stories/story.ts';
 import { cx } from '../../ui/index.ts';
-import { maxOf } from '../../utils/math.ts';
 import { keepNumbersAttached } from '../screens/screenParts.ts';
 import styles from './Bars.module.css';
 

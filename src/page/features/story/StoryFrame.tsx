@@ -1,8 +1,8 @@
 import { type MouseEvent, type ReactNode, useLayoutEffect, useRef } from 'react';
-import { formatMoment } from '../../format/clock.ts';
-import { getSideScenario, SIDES } from '../../simulation/scenarios/compare.ts';
-import type { Still } from '../../stories/story.ts';
-import type { StoryRequest } from '../../stories/storyRequest.ts';
+import { formatMoment } from '#common/format/clock.ts';
+import { getSideScenario, SIDES } from '#engine/simulation/scenarios/compare.ts';
+import type { Still } from '#runs/stories/story.ts';
+import type { StoryRequest } from '#runs/stories/storyRequest.ts';
 import { cx } from '../../ui/index.ts';
 import { useFocusRecovery, useHighlight } from '../screens/screenParts.ts';
 import styles from './Story.module.css';

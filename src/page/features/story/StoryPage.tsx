@@ -1,5 +1,5 @@
 import { useLayoutEffect, useMemo } from 'react';
-import type { OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
+import type { OpenedLink } from '#engine/simulation/scenarios/linkFormat.ts';
 import { queryToLink } from '../../state/queryLink.ts';
 import { hasStory } from '../../state/storyLink.ts';
 import { useStory } from '../session/analysis/useStory.ts';

@@ -1,10 +1,10 @@
 import { type CSSProperties, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { startFrameLoop } from '../../playback/frameLoop.ts';
-import type { Address, Micros } from '../../simulation/kernel/types.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { startFrameLoop } from '#runs/playback/frameLoop.ts';
+import { drawStory } from '#runs/stories/picture.ts';
 import { getWorldModule } from '../../state/worldModules.ts';
-import { drawStory } from '../../stories/picture.ts';
 import { SessionContext, useHeadline } from '../session/useSession.ts';
 import { AccessibleNodeTable } from '../stage/AccessibleNodeTable.tsx';
 import type { SceneController } from '../stage/index.ts';

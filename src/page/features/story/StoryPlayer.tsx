@@ -1,8 +1,8 @@
 import { type ReactNode, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { microsToMs, msToMicros } from '../../simulation/kernel/time.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { saveBookmark } from '../../state/bookmarks.ts';
 import { createAddress } from '../../state/links.ts';
 import { parseRoute } from '../../state/route.ts';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { plainText } from '../../narration/wording.ts';
+import { plainText } from '#engine/narration/wording.ts';
 import { lazyComponent } from '../../ui/index.ts';
 import { keepNumbersAttached } from '../screens/screenParts.ts';
 import styles from './Story.module.css';

@@ -1,5 +1,5 @@
-import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { isGoodNews, type Story } from '../../stories/story.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { isGoodNews, type Story } from '#runs/stories/story.ts';
 import styles from './Story.module.css';
 import { StoryText } from './StoryText.tsx';
 

@@ -1,8 +1,8 @@
 import { createPortal } from 'react-dom';
-import { glossary } from '../../curriculum/glossary.ts';
-import { concepts } from '../../curriculum/reference/concepts.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { glossary } from '#engine/curriculum/glossary.ts';
+import { concepts } from '#engine/curriculum/reference/concepts.ts';
 import { Popover } from '../../ui/index.ts';
-import { capitalize } from '../../utils/text.ts';
 import styles from './Story.module.css';
 
 type Props = { readonly term: string; readonly anchor: HTMLElement; readonly onClose: () => void };

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import type { StoryStep } from '../../stories/story.ts';
-import type { StoryRequest } from '../../stories/storyRequest.ts';
+import type { StoryStep } from '#runs/stories/story.ts';
+import type { StoryRequest } from '#runs/stories/storyRequest.ts';
 import { Button, Dialog } from '../../ui/index.ts';
 import { useScreenKeys } from '../screens/useScreenKeys.ts';
 import { StepList } from './StepList.tsx';

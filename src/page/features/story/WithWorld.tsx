@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
-import type { OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
-import type { Checked } from '../../simulation/scenarios/types.ts';
+import type { OpenedLink } from '#engine/simulation/scenarios/linkFormat.ts';
+import type { Checked } from '#engine/simulation/scenarios/types.ts';
 import { LONG_RUN_KEY } from '../../state/longRuns.ts';
 import { type OpenLinkResult, openLink, openLongRun } from '../../state/openLink.ts';
 import { queryToLink } from '../../state/queryLink.ts';

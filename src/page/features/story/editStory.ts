@@ -1,4 +1,4 @@
-import type { LinkView } from '../../simulation/scenarios/linkFormat.ts';
+import type { LinkView } from '#engine/simulation/scenarios/linkFormat.ts';
 import { createAddress } from '../../state/links.ts';
 import { openAfresh } from '../../state/navigation.ts';
 import { SAVED_STORY_KEY } from '../../state/route.ts';

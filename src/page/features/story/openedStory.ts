@@ -1,12 +1,12 @@
-import { getValidStops, hasPresetStops } from '../../playback/stops.ts';
-import { microsToMs, msToMicros } from '../../simulation/kernel/time.ts';
-import { UNTITLED } from '../../simulation/scenarios/authorsText.ts';
-import type { LinkView, OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
-import type { Scenario, Stop } from '../../simulation/scenarios/types.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import { UNTITLED } from '#engine/simulation/scenarios/authorsText.ts';
+import type { LinkView, OpenedLink } from '#engine/simulation/scenarios/linkFormat.ts';
+import type { Scenario, Stop } from '#engine/simulation/scenarios/types.ts';
+import { getValidStops, hasPresetStops } from '#runs/playback/stops.ts';
+import { type StoryRequest, toStoryRequest } from '#runs/stories/storyRequest.ts';
 import { getQuestionPreset, hasBet } from '../../state/bets.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
 import { opensAsPlayground } from '../../state/storyLink.ts';
-import { type StoryRequest, toStoryRequest } from '../../stories/storyRequest.ts';
 
 /** A run with its story's end. Only a playground's story is drafted. */
 export type OpenedStory = {

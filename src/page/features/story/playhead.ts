@@ -1,11 +1,11 @@
 import { createStore } from 'zustand/vanilla';
-import { toEditableScenario } from '../../playback/editableScenario.ts';
-import type { Playable } from '../../playback/frameLoop.ts';
-import { viewingToMicros } from '../../playback/playground.ts';
-import { createSession } from '../../playback/session.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { withTerms } from '../../simulation/scenarios/worldTerms.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { withTerms } from '#engine/simulation/scenarios/worldTerms.ts';
+import { toEditableScenario } from '#runs/playback/editableScenario.ts';
+import type { Playable } from '#runs/playback/frameLoop.ts';
+import { viewingToMicros } from '#runs/playback/playground.ts';
+import { createSession } from '#runs/playback/session.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
 
 /** In viewing time. The run jumps over whatever comes earlier. */

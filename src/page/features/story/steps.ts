@@ -1,10 +1,10 @@
-import { plainText } from '../../narration/wording.ts';
-import { microsToMs, msToMicros } from '../../simulation/kernel/time.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import { MAX_STOPS, MAX_TEXT_LENGTHS } from '../../simulation/scenarios/shape.ts';
-import type { Stop } from '../../simulation/scenarios/types.ts';
-import type { Story, StoryStep } from '../../stories/story.ts';
-import { maxOf } from '../../utils/math.ts';
+import { maxOf } from '#common/utils/math.ts';
+import { plainText } from '#engine/narration/wording.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { MAX_STOPS, MAX_TEXT_LENGTHS } from '#engine/simulation/scenarios/shape.ts';
+import type { Stop } from '#engine/simulation/scenarios/types.ts';
+import type { Story, StoryStep } from '#runs/stories/story.ts';
 
 export type TimedStop = Stop & { readonly when: { readonly atMs: number } };
 

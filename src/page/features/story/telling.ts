@@ -1,5 +1,5 @@
-import type { Micros } from '../../simulation/kernel/types.ts';
-import type { Story } from '../../stories/story.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { Story } from '#runs/stories/story.ts';
 import { countStaleTexts, findCurrentHeadline, hasStoryBet, isAuthored, type OpenedStory } from './openedStory.ts';
 import {
   listStepMoments,

@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useState } from 'react';
-import { isRunConditionMet } from '../../playback/runCondition.ts';
-import { microsToMs } from '../../simulation/kernel/time.ts';
-import { getSideScenario } from '../../simulation/scenarios/compare.ts';
-import type { Stop } from '../../simulation/scenarios/types.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import type { Stop } from '#engine/simulation/scenarios/types.ts';
+import { isRunConditionMet } from '#runs/playback/runCondition.ts';
 import { listOwnStops, type OpenedStory } from './openedStory.ts';
 import { createPlayhead } from './playhead.ts';
 import type { TimedStop } from './steps.ts';

@@ -1,5 +1,5 @@
-import { isProgramRun } from '../../simulation/programs/protocol.ts';
-import { DAY_MS } from '../../simulation/scenarios/commands.ts';
+import { isProgramRun } from '#engine/simulation/programs/protocol.ts';
+import { DAY_MS } from '#engine/simulation/scenarios/commands.ts';
 import { Menu, type MenuProps, useIsTouchScreen } from '../../ui/index.ts';
 import { useSession, useSessionStore } from '../session/useSession.ts';
 import { useEditItems } from './editItems.ts';

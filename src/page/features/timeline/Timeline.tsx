@@ -1,6 +1,6 @@
 import { type ChangeEvent, type KeyboardEvent, useRef } from 'react';
-import { formatSpokenTime } from '../../format/spoken.ts';
-import type { SessionState } from '../../playback/types.ts';
+import { formatSpokenTime } from '#common/format/spoken.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { lazyComponent } from '../../ui/index.ts';
 import { useSelectedSession } from '../session/useSecondSession.ts';
 import { SessionContext, useSession, useSessionStore } from '../session/useSession.ts';

@@ -1,11 +1,11 @@
 import { memo, useMemo, useState } from 'react';
-import { formatSpokenTime, spellOut } from '../../format/spoken.ts';
-import { findDivergenceMicros } from '../../playback/divergence.ts';
-import { type MergedMark, mergeDrags } from '../../playback/drags.ts';
-import { msToMicros } from '../../simulation/kernel/time.ts';
-import { isProgramRun } from '../../simulation/programs/protocol.ts';
-import { formatCommand } from '../../simulation/scenarios/formatCommand.ts';
-import type { World } from '../../simulation/scenarios/types.ts';
+import { formatSpokenTime, spellOut } from '#common/format/spoken.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { isProgramRun } from '#engine/simulation/programs/protocol.ts';
+import { formatCommand } from '#engine/simulation/scenarios/formatCommand.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
+import { findDivergenceMicros } from '#runs/playback/divergence.ts';
+import { type MergedMark, mergeDrags } from '#runs/playback/drags.ts';
 import { getPlayground } from '../../state/worldModules.ts';
 import { type AnchorSide, cx, formatTime, Menu } from '../../ui/index.ts';
 import { useSecondSession, useSelectedSession } from '../session/useSecondSession.ts';

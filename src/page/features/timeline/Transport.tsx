@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import { formatPlaybackClock } from '../../format/clock.ts';
+import { formatPlaybackClock } from '#common/format/clock.ts';
 import { useRememberedLog } from '../../state/importedLogStore.ts';
 import { useFollowing } from '../../state/liveSession.ts';
 import type { ButtonStyleProps } from '../../ui/Button.tsx';

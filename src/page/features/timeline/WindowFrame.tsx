@@ -1,5 +1,5 @@
 import { type PointerEvent, useLayoutEffect, useRef } from 'react';
-import { createTimeWindow, getWindowWidth } from '../../scene/spaceTime/timeWindow.ts';
+import { createTimeWindow, getWindowWidth } from '#engine/scene/spaceTime/timeWindow.ts';
 import { useSession, useSessionStore } from '../session/useSession.ts';
 import { getVisibleRange, useVisibleRangeStore } from '../session/visibleRangeStore.ts';
 import styles from './WindowFrame.module.css';

@@ -1,9 +1,9 @@
-import type { TimelineMark } from '../../playback/types.ts';
-import type { Command, Micros } from '../../simulation/kernel/types.ts';
-import { type FixRow, isSwitch } from '../../simulation/scenarios/fixRows.ts';
-import { formatCommand } from '../../simulation/scenarios/formatCommand.ts';
-import { applyTerms } from '../../simulation/scenarios/terms.ts';
-import type { World } from '../../simulation/scenarios/types.ts';
+import type { Command, Micros } from '#engine/simulation/kernel/types.ts';
+import { type FixRow, isSwitch } from '#engine/simulation/scenarios/fixRows.ts';
+import { formatCommand } from '#engine/simulation/scenarios/formatCommand.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
+import type { TimelineMark } from '#runs/playback/types.ts';
 
 /** A label on the track. Positions are fractions of the track's width. */
 export type TrackLabel = { readonly text: string; readonly from: number; readonly to: number };

@@ -1,9 +1,9 @@
-import type { SessionState } from '../../playback/types.ts';
-import { isSwitch } from '../../simulation/scenarios/fixRows.ts';
-import { applyTerms } from '../../simulation/scenarios/terms.ts';
-import type { World } from '../../simulation/scenarios/types.ts';
+import { isSwitch } from '#engine/simulation/scenarios/fixRows.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
+import type { SessionState } from '#runs/playback/types.ts';
+import type { Playground } from '#worlds/common/picture/playground.ts';
 import { getPlayground } from '../../state/worldModules.ts';
-import type { Playground } from '../../worlds/shared/picture/playground.ts';
 
 /** For naming the user's actions: in a playground, a parameter takes its control's label, such as "Load". */
 export function withControlLabels(run: Pick<SessionState, 'world' | 'scenario' | 'isPlayground'>): World {

@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
-import type { Command } from '../../simulation/kernel/types.ts';
-import { sideBySide } from '../../simulation/scenarios/sideBySide.ts';
+import { capitalize } from '#common/utils/text.ts';
+import type { Command } from '#engine/simulation/kernel/types.ts';
+import { sideBySide } from '#engine/simulation/scenarios/sideBySide.ts';
 import { getPlayground } from '../../state/worldModules.ts';
 import { type MenuItem, useIsPhone } from '../../ui/index.ts';
-import { capitalize } from '../../utils/text.ts';
 import { useOpenVariant } from '../session/openVariant.ts';
 import { useSession, useSessionStore } from '../session/useSession.ts';
 import { nameGesture } from './actionLabels.ts';

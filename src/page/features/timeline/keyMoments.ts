@@ -1,7 +1,7 @@
-import { afterSeek, type Session } from '../../playback/session.ts';
-import type { Frame } from '../../playback/types.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import type { LeadershipTimeline } from '../../simulation/metrics/leadershipTimeline.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { LeadershipTimeline } from '#engine/simulation/metrics/leadershipTimeline.ts';
+import { afterSeek, type Session } from '#runs/playback/session.ts';
+import type { Frame } from '#runs/playback/types.ts';
 
 /** How far to simulate ahead in search of the next key moment. */
 const MAX_LOOKAHEAD_MICROS: Micros = 3_000_000;

@@ -1,7 +1,7 @@
-import { formatExactMs } from '../../format/duration.ts';
-import type { Command } from '../../simulation/kernel/types.ts';
-import { subtractEntries } from '../../simulation/scenarios/sideBySide.ts';
-import type { ScenarioEntry } from '../../simulation/scenarios/types.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import type { Command } from '#engine/simulation/kernel/types.ts';
+import { subtractEntries } from '#engine/simulation/scenarios/sideBySide.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 
 type Script = readonly ScenarioEntry[];
 

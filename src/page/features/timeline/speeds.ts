@@ -1,6 +1,6 @@
-import { MAX_SPEED, MIN_SPEED } from '../../playback/speed.ts';
+import { clamp } from '#common/utils/math.ts';
+import { MAX_SPEED, MIN_SPEED } from '#runs/playback/speed.ts';
 import { formatDuration } from '../../ui/index.ts';
-import { clamp } from '../../utils/math.ts';
 
 /** The speeds that the keys reach in every run: 1, 2 and 5 in each decade. */
 const SPEEDS: readonly number[] = [0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000].filter(

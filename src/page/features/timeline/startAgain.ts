@@ -1,9 +1,9 @@
-import { toPlayground } from '../../playback/playground.ts';
-import type { Session } from '../../playback/session.ts';
-import { msToMicros } from '../../simulation/kernel/time.ts';
-import { getStoryText } from '../../simulation/scenarios/authorsText.ts';
-import { isPlaygroundPreset } from '../../simulation/scenarios/playgroundPreset.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { getStoryText } from '#engine/simulation/scenarios/authorsText.ts';
+import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { toPlayground } from '#runs/playback/playground.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
 import { closeRunAnalysis } from '../../state/sidePanel/sidePanel.ts';
 

@@ -1,4 +1,4 @@
-import type { Session } from '../../playback/session.ts';
+import type { Session } from '#runs/playback/session.ts';
 
 /** 100 ms of simulated time, regardless of the playback speed. */
 export const SMALL_STEP_MICROS = 100_000;

@@ -1,4 +1,4 @@
-import type { Session } from '../../playback/session.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { performKeyAction } from '../session/actions.ts';
 import { takeStep } from '../session/steps/stepping.ts';
 import { hasKeyMoments, stepToKeyMoment } from './keyMoments.ts';

@@ -1,4 +1,4 @@
-import type { Session } from '../../playback/session.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { getPlayground } from '../../state/worldModules.ts';
 import { nameGesture } from './actionLabels.ts';
 import { withControlLabels } from './controlLabels.ts';

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { World } from '../../simulation/scenarios/types.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
 import { isShallowEqual, useSession } from '../session/useSession.ts';
 import { withControlLabels } from './controlLabels.ts';
 

@@ -1,9 +1,9 @@
 import { type MouseEvent, useState } from 'react';
+import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
+import { TOURS, type TourListing } from '#worlds/registry/tours.ts';
 import { useFinishedTours } from '../../state/finishedTours.ts';
 import { to } from '../../state/route.ts';
 import { Button, LinkButton, lazyComponent, ShareIcon } from '../../ui/index.ts';
-import { PLAYGROUNDS } from '../../worlds/registry/playgrounds.ts';
-import { TOURS, type TourListing } from '../../worlds/registry/tours.ts';
 import styles from './TourPlayer.module.css';
 
 const ShareTourDialog = lazyComponent('the link', () => import('./ShareTourDialog.tsx'));

@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react';
-import { type Phrase, parseSentence } from '../../tours/sentence.ts';
-import type { Tour } from '../../tours/tour.ts';
+import { type Phrase, parseSentence } from '#engine/tours/sentence.ts';
+import type { Tour } from '#engine/tours/tour.ts';
 import { cx, useIsTouchScreen } from '../../ui/index.ts';
 import { keepNumbersAttached } from '../screens/screenParts.ts';
 import styles from './Sentence.module.css';

@@ -1,8 +1,8 @@
+import type { TourListing } from '#worlds/registry/tours.ts';
 import { getPermanentUrl } from '../../state/absoluteUrl.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import { to } from '../../state/route.ts';
 import { Button, ShareIcon } from '../../ui/index.ts';
-import type { TourListing } from '../../worlds/registry/tours.ts';
 import { toTourPageId } from '../share/previewPages.ts';
 import { RoomQrDialog } from '../share/RoomQrDialog.tsx';
 import { getPreviewPageUrl } from '../share/sharedLink.ts';

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
+import { tourLoaders } from '#worlds/registry/tourLoaders.ts';
+import { TOURS } from '#worlds/registry/tours.ts';
 import { Lazy, lazyModule } from '../../ui/index.ts';
-import { tourLoaders } from '../../worlds/registry/tourLoaders.ts';
-import { TOURS } from '../../worlds/registry/tours.ts';
 import { TourPlayer } from './TourPlayer.tsx';
 
 const TOUR_MODULES = TOURS.map((listing) => ({ listing, module: lazyModule(tourLoaders[listing.world]) }));

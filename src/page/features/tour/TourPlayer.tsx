@@ -1,12 +1,12 @@
 import { type ReactNode, useEffect, useLayoutEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { startFrameLoop } from '../../playback/frameLoop.ts';
-import { getTargetName } from '../../tours/picture.ts';
-import { isLastScreen, type Screen } from '../../tours/screen.ts';
-import type { Tour } from '../../tours/tour.ts';
+import { formatList } from '#common/utils/text.ts';
+import { getTargetName } from '#engine/tours/picture.ts';
+import { isLastScreen, type Screen } from '#engine/tours/screen.ts';
+import type { Tour } from '#engine/tours/tour.ts';
+import { startFrameLoop } from '#runs/playback/frameLoop.ts';
+import type { TourListing } from '#worlds/registry/tours.ts';
 import { Button, cx, type HelpSection, useHelpSection, useMediaQuery, VisuallyHidden } from '../../ui/index.ts';
-import { formatList } from '../../utils/text.ts';
-import type { TourListing } from '../../worlds/registry/tours.ts';
 import { useFocusRecovery } from '../screens/screenParts.ts';
 import { useDoubleTapGuard } from '../screens/useDoubleTapGuard.ts';
 import { useScreenKeys } from '../screens/useScreenKeys.ts';

@@ -1,10 +1,10 @@
 import type { KeyboardEvent, PointerEvent } from 'react';
 import { useStore } from 'zustand';
-import type { Session } from '../../playback/session.ts';
-import type { Turn } from '../../tours/tour.ts';
-import { readFigure } from '../../tours/trial.ts';
+import type { Turn } from '#engine/tours/tour.ts';
+import { readFigure } from '#engine/tours/trial.ts';
+import type { Session } from '#runs/playback/session.ts';
+import { formatOutcome } from '#worlds/common/picture/outcome.ts';
 import { Slider } from '../../ui/index.ts';
-import { formatOutcome } from '../../worlds/shared/picture/outcome.ts';
 import styles from './TourPlayer.module.css';
 import type { TourStore, TurnState } from './tourStore.ts';
 

@@ -1,11 +1,11 @@
-import { migrateBeatId } from '../../simulation/scenarios/migrations/tourBeats.ts';
+import { migrateBeatId } from '#engine/simulation/scenarios/migrations/tourBeats.ts';
+import { getChoices, openBeat, type Path, replayChoices } from '#engine/tours/path.ts';
+import { isLastScreen } from '#engine/tours/screen.ts';
+import type { Tour } from '#engine/tours/tour.ts';
 import { saveBookmark } from '../../state/bookmarks.ts';
 import { saveFinishedTour } from '../../state/finishedTours.ts';
 import { parseRoute, to } from '../../state/route.ts';
 import { isChoiceList, readTourProgress, saveTourProgress } from '../../state/tourProgress.ts';
-import { getChoices, openBeat, type Path, replayChoices } from '../../tours/path.ts';
-import { isLastScreen } from '../../tours/screen.ts';
-import type { Tour } from '../../tours/tour.ts';
 import { createScreenHistory, readScreenState } from '../screens/screenHistory.ts';
 import type { TourStore } from './tourStore.ts';
 

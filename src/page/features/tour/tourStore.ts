@@ -1,14 +1,14 @@
 import { createStore } from 'zustand/vanilla';
-import { toEditableScenario } from '../../playback/editableScenario.ts';
-import type { Playable } from '../../playback/frameLoop.ts';
-import { createSession, type Session } from '../../playback/session.ts';
-import { microsToMs, msToMicros } from '../../simulation/kernel/time.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import type { Moment } from '../../tours/moment.ts';
-import { extendPath, type Path } from '../../tours/path.ts';
-import type { Choice, Clip, Screen } from '../../tours/screen.ts';
-import type { Start, Tour } from '../../tours/tour.ts';
-import { runTrial, showVerdict, type Trial } from '../../tours/trial.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { Moment } from '#engine/tours/moment.ts';
+import { extendPath, type Path } from '#engine/tours/path.ts';
+import type { Choice, Clip, Screen } from '#engine/tours/screen.ts';
+import type { Start, Tour } from '#engine/tours/tour.ts';
+import { runTrial, showVerdict, type Trial } from '#engine/tours/trial.ts';
+import { toEditableScenario } from '#runs/playback/editableScenario.ts';
+import type { Playable } from '#runs/playback/frameLoop.ts';
+import { createSession, type Session } from '#runs/playback/session.ts';
 
 export type TourState = {
   readonly path: Path;

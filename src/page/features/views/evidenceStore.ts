@@ -1,7 +1,7 @@
 import { useLayoutEffect } from 'react';
 import { create } from 'zustand';
-import type { Evidence } from '../../scene/result/evidence.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
+import type { Evidence } from '#engine/scene/result/evidence.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 
 export type StepEvidence = {
   readonly evidence: Evidence;

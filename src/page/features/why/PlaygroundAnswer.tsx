@@ -1,9 +1,9 @@
 import { useState } from 'react';
-import { listCaseSteps } from '../../narration/caseSteps.ts';
-import type { Answer } from '../../narration/why.ts';
+import { listCaseSteps } from '#engine/narration/caseSteps.ts';
+import type { Answer } from '#engine/narration/why.ts';
+import type { Story } from '#runs/stories/story.ts';
+import { toWhyRequest } from '#runs/stories/storyRequest.ts';
 import type { AskedScore, WhyQuery } from '../../state/sidePanel/whyQuery.ts';
-import type { Story } from '../../stories/story.ts';
-import { toWhyRequest } from '../../stories/storyRequest.ts';
 import { usePlayground } from '../controls/usePlayground.ts';
 import { keepNumbersAttached } from '../screens/screenParts.ts';
 import { useStory } from '../session/analysis/useStory.ts';

@@ -1,9 +1,9 @@
-import { describeMissedStep } from '../../dares/missedSteps.ts';
-import { formatMoment } from '../../format/clock.ts';
-import { afterSeek } from '../../playback/session.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
+import { formatMoment } from '#common/format/clock.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { describeMissedStep } from '#runs/dares/missedSteps.ts';
+import { afterSeek } from '#runs/playback/session.ts';
+import type { FixTrial, Story } from '#runs/stories/story.ts';
 import { useFollowing } from '../../state/liveSession.ts';
-import type { FixTrial, Story } from '../../stories/story.ts';
 import { Button } from '../../ui/index.ts';
 import { useSessionStore } from '../session/useSession.ts';
 import { Bars } from '../story/Bars.tsx';

@@ -1,7 +1,7 @@
 import { type ReactNode, useLayoutEffect, useState } from 'react';
-import { plainText } from '../../narration/wording.ts';
-import { findMentions } from '../../scene/mentions.ts';
-import type { SideName } from '../../simulation/scenarios/types.ts';
+import { plainText } from '#engine/narration/wording.ts';
+import { findMentions } from '#engine/scene/mentions.ts';
+import type { SideName } from '#engine/simulation/scenarios/types.ts';
 import { highlightStore } from '../session/highlightStore.ts';
 import { useSession } from '../session/useSession.ts';
 import { TimedText } from './TimedText.tsx';

@@ -1,4 +1,4 @@
-import { splitTimeLinks } from '../../narration/wording.ts';
+import { splitTimeLinks } from '#engine/narration/wording.ts';
 import { usePauseAndSeek } from '../session/parts/usePauseAndSeek.ts';
 import styles from './TimedText.module.css';
 

@@ -1,5 +1,5 @@
-import { getJobName } from '../../simulation/scenarios/names.ts';
-import type { SideName } from '../../simulation/scenarios/types.ts';
+import { getJobName } from '#engine/simulation/scenarios/names.ts';
+import type { SideName } from '#engine/simulation/scenarios/types.ts';
 import { Button } from '../../ui/index.ts';
 import { openCard } from '../session/cards/openCard.ts';
 import { getSideSession } from '../session/sides.ts';

@@ -1,4 +1,4 @@
-import { getPageAddress } from '../../failures/pageId.ts';
+import { getPageAddress } from '#engine/failures/pageId.ts';
 import type { WhyQuery } from '../../state/sidePanel/whyQuery.ts';
 import { useTroubleshootPage } from '../session/analysis/useTroubleshootPage.ts';
 import styles from './TroubleshootLink.module.css';

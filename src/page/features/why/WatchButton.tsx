@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import type { StoryRequest } from '../../stories/storyRequest.ts';
-import { type TimedStep, toStorySteps } from '../../stories/storySteps.ts';
+import type { StoryRequest } from '#runs/stories/storyRequest.ts';
+import { type TimedStep, toStorySteps } from '#runs/stories/storySteps.ts';
 import { Button, lazyComponent, useIsPhone } from '../../ui/index.ts';
 
 const WatchSteps = lazyComponent('the steps', () => import('../story/WatchSteps.tsx'));

@@ -1,9 +1,9 @@
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
-import type { ShrunkRun } from '../../analysis/worker.ts';
-import { timeLink } from '../../narration/wording.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import type { StageChoice } from '../../simulation/scenarios/linkFormat.ts';
-import type { Scenario, SideName } from '../../simulation/scenarios/types.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { StageChoice } from '#engine/simulation/scenarios/linkFormat.ts';
+import type { Scenario, SideName } from '#engine/simulation/scenarios/types.ts';
+import type { ShrunkRun } from '#runs/analysis/worker.ts';
 import { isRound } from '../../state/gameRound.ts';
 import { closeWhy } from '../../state/sidePanel/sidePanel.ts';
 import type { WhyQuery } from '../../state/sidePanel/whyQuery.ts';

@@ -1,8 +1,8 @@
 import { type ReactNode, useContext, useMemo } from 'react';
-import { type Diagnosis, type Fix, listLeadingFixes } from '../../narration/fix.ts';
-import { msToMicros } from '../../simulation/kernel/time.ts';
-import { getSideScenario } from '../../simulation/scenarios/compare.ts';
-import { isOnCall } from '../../simulation/scenarios/onCall.ts';
+import { type Diagnosis, type Fix, listLeadingFixes } from '#engine/narration/fix.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
 import { isRound } from '../../state/gameRound.ts';
 import { closeWhy } from '../../state/sidePanel/sidePanel.ts';
 import type { WhyQuery } from '../../state/sidePanel/whyQuery.ts';

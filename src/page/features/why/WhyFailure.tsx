@@ -1,6 +1,6 @@
-import { formatMs } from '../../format/duration.ts';
-import { msToMicros } from '../../simulation/kernel/time.ts';
-import { describeEventLimit, getShorterMs } from '../../simulation/scenarios/eventLimit.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { describeEventLimit, getShorterMs } from '#engine/simulation/scenarios/eventLimit.ts';
 import type { WhyQuery } from '../../state/sidePanel/whyQuery.ts';
 import { Button } from '../../ui/index.ts';
 import { askWhy } from '../session/askWhy.ts';

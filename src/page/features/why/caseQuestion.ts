@@ -1,8 +1,8 @@
-import type { WhySubject } from '../../narration/why.ts';
-import type { Session } from '../../playback/session.ts';
-import { sortedJson } from '../../simulation/scenarios/json.ts';
+import type { WhySubject } from '#engine/narration/why.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { Playground } from '#worlds/common/picture/playground.ts';
 import type { AskedScore } from '../../state/sidePanel/whyQuery.ts';
-import type { Playground } from '../../worlds/shared/picture/playground.ts';
 import { isJobLost } from '../session/askWhy.ts';
 import { replaySince } from '../session/score/alarmReading.ts';
 import { readQuestion } from '../session/score/scoreQuestion.ts';

@@ -1,6 +1,6 @@
-import { listCaseSteps } from '../../narration/caseSteps.ts';
-import type { Answer, WhyStep } from '../../narration/why.ts';
-import type { FixRow } from '../../simulation/scenarios/fixRows.ts';
+import { listCaseSteps } from '#engine/narration/caseSteps.ts';
+import type { Answer, WhyStep } from '#engine/narration/why.ts';
+import type { FixRow } from '#engine/simulation/scenarios/fixRows.ts';
 import type { AskedScore } from '../../state/sidePanel/whyQuery.ts';
 
 /** As many as a traced case has. The last takes any further sentences. */

@@ -1,6 +1,6 @@
-import type { WhySubject } from '../../narration/why.ts';
-import type { Session } from '../../playback/session.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
+import type { WhySubject } from '#engine/narration/why.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { getBands } from '../session/bands.ts';
 
 /**

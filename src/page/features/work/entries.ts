@@ -1,13 +1,13 @@
 import * as v from 'valibot';
-import { stageIds } from '../../curriculum/lesson.ts';
-import { checkLesson } from '../../simulation/scenarios/customLesson.ts';
-import { plainCopy } from '../../simulation/scenarios/plainCopy.ts';
+import { isObject, tryParseJson } from '#common/utils/values.ts';
+import { stageIds } from '#engine/curriculum/lesson.ts';
+import { checkLesson } from '#engine/simulation/scenarios/customLesson.ts';
+import { plainCopy } from '#engine/simulation/scenarios/plainCopy.ts';
+import { programList } from '#worlds/registry/workshops/programList.prepared.ts';
 import { MAX_OWN_TESTS, MAX_TEST_SENTENCE_LENGTH } from '../../state/ownTests.ts';
 import { parseStory } from '../../state/savedStories.ts';
 import { getCodeKey } from '../../state/texts/textKeys.ts';
 import type { SavedText } from '../../state/texts/types.ts';
-import { isObject, tryParseJson } from '../../utils/values.ts';
-import { programList } from '../../worlds/registry/workshops/programList.prepared.ts';
 
 /*
  * The allow-list of what a work file holds. An *entry* is a storage key with its value. `v.object` drops every field

@@ -1,6 +1,6 @@
-import { isWorkFile, WORK_SNIFF_BYTES } from '../../simulation/scenarios/workFileFormat.ts';
+import { trackWork } from '#common/utils/pendingWork.ts';
+import { isWorkFile, WORK_SNIFF_BYTES } from '#engine/simulation/scenarios/workFileFormat.ts';
 import { lazyModule } from '../../ui/index.ts';
-import { trackWork } from '../../utils/pendingWork.ts';
 import type { InputFile } from './workFile.ts';
 
 export const workActions = lazyModule(() => import('./workActions.tsx'));

@@ -1,6 +1,6 @@
-import { sortedJson } from '../../simulation/scenarios/json.ts';
-import { isPlaygroundId } from '../../simulation/scenarios/playgroundPreset.ts';
-import type { Json } from '../../simulation/scenarios/types.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import { isPlaygroundId } from '#engine/simulation/scenarios/playgroundPreset.ts';
+import type { Json } from '#engine/simulation/scenarios/types.ts';
 import { getTestKey, MAX_OWN_TESTS } from '../../state/ownTests.ts';
 import { findTextKey } from '../../state/texts/textKeys.ts';
 import { type Entry, type EntryKind, type EntryValue, findEntryKind, KIND_ORDER, parseStoredEntry } from './entries.ts';

@@ -1,5 +1,6 @@
-import type { Checked } from '../../simulation/scenarios/types.ts';
-import { accept, describeValue, refuse } from '../../simulation/scenarios/validation.ts';
+import type { Checked } from '#engine/simulation/scenarios/types.ts';
+import { accept, describeValue, refuse } from '#engine/simulation/scenarios/validation.ts';
+import { programLoaders } from '#worlds/registry/programLoaders.ts';
 import { HELD_CODE_KEY, readHeldCode } from '../../state/heldCode.ts';
 import { listMigrationWrites, withoutLegacyTexts } from '../../state/migrations/legacyTexts.ts';
 import { requestPersistentStorage } from '../../state/persistentStorage.ts';
@@ -7,7 +8,6 @@ import { getProgramKey, readDraft } from '../../state/programProgress.ts';
 import { batchStorageChanges, listStoredKeys, readStored, writeStored } from '../../state/storage.ts';
 import { listTextKeys, readSavedText } from '../../state/texts/savedText.ts';
 import { findTextKey, getProgramTextKey } from '../../state/texts/textKeys.ts';
-import { programLoaders } from '../../worlds/registry/programLoaders.ts';
 import { type Entry, findEntryKind, parseStoredEntry, toTextValues } from './entries.ts';
 import { type MergeResult, mergeWork } from './merge.ts';
 import { type InputFile, readWorkFile } from './workFile.ts';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { asSentence } from '../../simulation/scenarios/validation.ts';
+import { asSentence } from '#engine/simulation/scenarios/validation.ts';
 import { saveFile } from '../../state/saveFile.ts';
 import { Button, Dialog } from '../../ui/index.ts';
 import { MergeReport } from './MergeReport.tsx';

@@ -1,11 +1,11 @@
-import { decodeText } from '../../simulation/scenarios/encoding.ts';
-import { getFirstVersion, WORK_VERSION } from '../../simulation/scenarios/migrations/workVersions.ts';
-import { MAX_SCENARIO_FILE_CHARACTERS, parseScenarioText } from '../../simulation/scenarios/scenarioFile.ts';
-import type { Checked } from '../../simulation/scenarios/types.ts';
-import { accept, describeValue, refuse } from '../../simulation/scenarios/validation.ts';
-import { isWorkFile, WORK_FORMAT } from '../../simulation/scenarios/workFileFormat.ts';
+import { isObject, tryParseJson } from '#common/utils/values.ts';
+import { decodeText } from '#engine/simulation/scenarios/encoding.ts';
+import { getFirstVersion, WORK_VERSION } from '#engine/simulation/scenarios/migrations/workVersions.ts';
+import { MAX_SCENARIO_FILE_CHARACTERS, parseScenarioText } from '#engine/simulation/scenarios/scenarioFile.ts';
+import type { Checked } from '#engine/simulation/scenarios/types.ts';
+import { accept, describeValue, refuse } from '#engine/simulation/scenarios/validation.ts';
+import { isWorkFile, WORK_FORMAT } from '#engine/simulation/scenarios/workFileFormat.ts';
 import { migrateWorkEntry } from '../../state/migrations/legacyTexts.ts';
-import { isObject, tryParseJson } from '../../utils/values.ts';
 import { ENTRY_KINDS, type Entry, findEntryKind, parseEntry } from './entries.ts';
 import { extractWorkFile } from './workPage.ts';
 

@@ -1,6 +1,6 @@
-import { hashText32 } from '../../simulation/kernel/mix32.ts';
-import { decodeBase64url, encodeBase64url } from '../../simulation/scenarios/base64url.ts';
-import { WORK_FORMAT } from '../../simulation/scenarios/workFileFormat.ts';
+import { hashText32 } from '#engine/simulation/kernel/mix32.ts';
+import { decodeBase64url, encodeBase64url } from '#engine/simulation/scenarios/base64url.ts';
+import { WORK_FORMAT } from '#engine/simulation/scenarios/workFileFormat.ts';
 
 /*
  * A take-home is an HTML page that carries a work file in a `<meta>` tag. Base64url keeps the users' text out of the

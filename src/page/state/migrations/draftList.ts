@@ -1,4 +1,4 @@
-import { isPlaygroundId } from '../../simulation/scenarios/playgroundPreset.ts';
+import { isPlaygroundId } from '#engine/simulation/scenarios/playgroundPreset.ts';
 
 type ListedRun = { readonly key: string; readonly isAutomatic?: true };
 

@@ -1,4 +1,4 @@
-import { isObject } from '../../utils/values.ts';
+import { isObject } from '#common/utils/values.ts';
 import { isOwnLessonKey } from '../lessonPosition.ts';
 import { isString, listStoredKeys, readStored, writeStored } from '../storage.ts';
 import { findTextKey, getCodeKey, getLessonTextKey, LESSON_PREFIX, RULE_PREFIX } from '../texts/textKeys.ts';

@@ -1,5 +1,5 @@
-import { sum } from '../../utils/math.ts';
-import { isObject } from '../../utils/values.ts';
+import { sum } from '#common/utils/math.ts';
+import { isObject } from '#common/utils/values.ts';
 import { getLessonState, setLessonState } from '../lessonPosition.ts';
 import { RELEASED_CARD_STEPS } from './releasedCards.ts';
 

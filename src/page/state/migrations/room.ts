@@ -1,4 +1,4 @@
-import { isObject } from '../../utils/values.ts';
+import { isObject } from '#common/utils/values.ts';
 import { readStored } from '../storage.ts';
 import { readTabValue } from '../tabStorage.ts';
 

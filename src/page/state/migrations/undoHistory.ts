@@ -1,6 +1,6 @@
-import { IGNORED_SCENARIO_KEYS } from '../../simulation/scenarios/migrations/ignoredKeys.ts';
-import { getDefaultParameters } from '../../simulation/scenarios/parameters.ts';
-import type { Scenario, World } from '../../simulation/scenarios/types.ts';
+import { IGNORED_SCENARIO_KEYS } from '#engine/simulation/scenarios/migrations/ignoredKeys.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
 
 /** What an earlier release saved lacks the parameters that were added since, and may have fields that links now drop. */
 export function migrateScenario(world: World, saved: Scenario): Scenario {

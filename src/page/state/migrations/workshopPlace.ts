@@ -1,6 +1,6 @@
-import type { StageId } from '../../curriculum/lesson.ts';
-import type { Plan } from '../../curriculum/plan.ts';
-import type { Workshop } from '../../worlds/registry/workshops/workshops.prepared.ts';
+import type { StageId } from '#engine/curriculum/lesson.ts';
+import type { Plan } from '#engine/curriculum/plan.ts';
+import type { Workshop } from '#worlds/registry/workshops/workshops.prepared.ts';
 import { isString, readStored } from '../storage.ts';
 import { hasWorkshopWork } from './outsideWork.ts';
 import { stageStorageKeys } from './workshopStages.prepared.ts';

@@ -1,10 +1,10 @@
-import type { Lesson, StageId } from '../../curriculum/lesson.ts';
-import { getLessonPath, type PlacedStep } from '../../curriculum/lessonPath.ts';
-import { getStages } from '../../curriculum/stages.ts';
-import { getTextFields, type Step } from '../../curriculum/step.ts';
-import { getForWorld } from '../../worlds/registry/ids.ts';
-import { lessons } from '../../worlds/registry/lessons.ts';
-import { workshopContents } from '../../worlds/registry/workshops/contents.ts';
+import type { Lesson, StageId } from '#engine/curriculum/lesson.ts';
+import { getLessonPath, type PlacedStep } from '#engine/curriculum/lessonPath.ts';
+import { getStages } from '#engine/curriculum/stages.ts';
+import { getTextFields, type Step } from '#engine/curriculum/step.ts';
+import { getForWorld } from '#worlds/registry/ids.ts';
+import { lessons } from '#worlds/registry/lessons.ts';
+import { workshopContents } from '#worlds/registry/workshops/contents.ts';
 
 /* Evaluated at build time (`scripts/site/prepared.ts`). */
 

@@ -1,8 +1,8 @@
-import type { Session } from '../../playback/session.ts';
-import type { SessionState } from '../../playback/types.ts';
-import { microsToMs } from '../../simulation/kernel/time.ts';
-import type { CardSubject } from '../../simulation/scenarios/cardSubject.ts';
-import type { LinkView } from '../../simulation/scenarios/linkFormat.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import type { CardSubject } from '#engine/simulation/scenarios/cardSubject.ts';
+import type { LinkView } from '#engine/simulation/scenarios/linkFormat.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { useSidePanel } from './sidePanel.ts';
 
 type CardKeys = Pick<LinkView, 'card' | 'event' | 'ranMs' | 'viewMs' | 'why'>;

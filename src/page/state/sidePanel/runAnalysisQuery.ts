@@ -1,9 +1,9 @@
-import type { SingleFault } from '../../analysis/faultSweep/singleFault.ts';
-import type { VulnerabilityStripView } from '../../analysis/faultSweep/stripView.ts';
-import type { FixReport } from '../../narration/fix.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import type { EventLimit } from '../../simulation/scenarios/eventLimit.ts';
-import type { Scenario, ScenarioEntry, SideName } from '../../simulation/scenarios/types.ts';
+import type { FixReport } from '#engine/narration/fix.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { EventLimit } from '#engine/simulation/scenarios/eventLimit.ts';
+import type { Scenario, ScenarioEntry, SideName } from '#engine/simulation/scenarios/types.ts';
+import type { SingleFault } from '#runs/analysis/faultSweep/singleFault.ts';
+import type { VulnerabilityStripView } from '#runs/analysis/faultSweep/stripView.ts';
 
 /** A question about a whole run, and as much of its answer as has arrived. */
 type BaseQuery = {

@@ -1,7 +1,7 @@
 import { assign, emit, fromCallback, setup } from 'xstate';
-import type { Session } from '../../playback/session.ts';
-import type { CardSubject } from '../../simulation/scenarios/cardSubject.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { CardSubject } from '#engine/simulation/scenarios/cardSubject.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { Session } from '#runs/playback/session.ts';
 import type { RunAnalysisQuery } from './runAnalysisQuery.ts';
 import type { WhyQuery } from './whyQuery.ts';
 

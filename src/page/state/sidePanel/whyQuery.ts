@@ -1,10 +1,10 @@
-import type { MeterQuestion } from '../../narration/waits.ts';
-import type { Answer, WhySubject } from '../../narration/why.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import type { EventLimit } from '../../simulation/scenarios/eventLimit.ts';
-import type { Scenario, SideName } from '../../simulation/scenarios/types.ts';
-import type { Outcome } from '../../worlds/shared/picture/outcome.ts';
-import type { PlaygroundAlarm } from '../../worlds/shared/picture/playground.ts';
+import type { MeterQuestion } from '#engine/narration/waits.ts';
+import type { Answer, WhySubject } from '#engine/narration/why.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { EventLimit } from '#engine/simulation/scenarios/eventLimit.ts';
+import type { Scenario, SideName } from '#engine/simulation/scenarios/types.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
+import type { PlaygroundAlarm } from '#worlds/common/picture/playground.ts';
 
 /** What *Why?* says about the latest fix, before its steps. */
 export type FixNote = { readonly kind: 'backfired' | 'earlierCase' | 'purpose' | 'cost'; readonly text: string };

@@ -1,4 +1,4 @@
-import { isObject, isSameList } from '../../utils/values.ts';
+import { isObject, isSameList } from '#common/utils/values.ts';
 import { listLegacyTextKeys, readLegacyText, removeLegacyText } from '../migrations/legacyTexts.ts';
 import { batchStorageChanges, isString, listStoredKeys, readStored, tryWriteStored } from '../storage.ts';
 import { listBackupKeys, readBackup, writeBackup } from './tabBackup.ts';

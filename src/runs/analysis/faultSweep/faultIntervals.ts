@@ -1,7 +1,7 @@
-import { parseAddress } from '../../simulation/kernel/addresses.ts';
-import { msToMicros } from '../../simulation/kernel/time.ts';
-import type { Address, Micros } from '../../simulation/kernel/types.ts';
-import type { Scenario, World } from '../../simulation/scenarios/types.ts';
+import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
 import { collectProcessMoments } from './moments.ts';
 import type { SingleFault } from './singleFault.ts';
 

@@ -1,8 +1,8 @@
-import { msToMicros } from '../../simulation/kernel/time.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import { MAX_ANALYSED_EVENTS } from '../../simulation/scenarios/eventLimit.ts';
-import { toKernelScript } from '../../simulation/scenarios/scenario.ts';
-import type { Scenario, World } from '../../simulation/scenarios/types.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { MAX_ANALYSED_EVENTS } from '#engine/simulation/scenarios/eventLimit.ts';
+import { toKernelScript } from '#engine/simulation/scenarios/scenario.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
 import { startRun } from '../run.ts';
 import { runUntilViolation } from '../violations.ts';
 import { type FaultInjection, trialEndMs, withFault } from './singleFault.ts';

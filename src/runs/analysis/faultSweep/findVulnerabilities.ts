@@ -1,6 +1,6 @@
-import { msToMicros } from '../../simulation/kernel/time.ts';
-import type { Scenario, World } from '../../simulation/scenarios/types.ts';
-import { getHarmRules } from '../../worlds/registry/harms.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import { getHarmRules } from '#worlds/registry/harms.ts';
 import { type FaultInterval, getFaultIntervals, getIntervalMidpoint } from './faultIntervals.ts';
 import { createFaultTrial } from './faultTrial.ts';
 import { selectInitialIntervals, selectNextIntervals } from './intervalSelection.ts';

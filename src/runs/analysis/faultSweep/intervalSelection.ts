@@ -1,4 +1,4 @@
-import type { Micros } from '../../simulation/kernel/types.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 import type { FaultInterval } from './faultIntervals.ts';
 import { groupVulnerableIntervals } from './strips.ts';
 import type { TrialResults } from './trialResults.ts';

@@ -1,10 +1,10 @@
-import { parseAddress } from '../../simulation/kernel/addresses.ts';
-import { msToMicros } from '../../simulation/kernel/time.ts';
-import { isKind } from '../../simulation/kernel/trace.ts';
-import type { Address, Micros, TraceEntry } from '../../simulation/kernel/types.ts';
-import { MAX_ANALYSED_EVENTS } from '../../simulation/scenarios/eventLimit.ts';
-import { isJsonObject } from '../../simulation/scenarios/json.ts';
-import type { Scenario, World } from '../../simulation/scenarios/types.ts';
+import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { isKind } from '#engine/simulation/kernel/trace.ts';
+import type { Address, Micros, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { MAX_ANALYSED_EVENTS } from '#engine/simulation/scenarios/eventLimit.ts';
+import { isJsonObject } from '#engine/simulation/scenarios/json.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
 import { startRun } from '../run.ts';
 
 /** An event at a process. Events with the same `situation` are treated as equivalent. */

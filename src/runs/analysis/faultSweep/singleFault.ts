@@ -1,9 +1,9 @@
-import type { HarmRules } from '../../failures/harmRules.ts';
-import type { Address, Command, Micros } from '../../simulation/kernel/types.ts';
-import { DAY_MS } from '../../simulation/scenarios/commands.ts';
-import { mergeScripts } from '../../simulation/scenarios/compare.ts';
-import { createRecovery } from '../../simulation/scenarios/recoveries.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { HarmRules } from '#engine/failures/harmRules.ts';
+import type { Address, Command, Micros } from '#engine/simulation/kernel/types.ts';
+import { DAY_MS } from '#engine/simulation/scenarios/commands.ts';
+import { mergeScripts } from '#engine/simulation/scenarios/compare.ts';
+import { createRecovery } from '#engine/simulation/scenarios/recoveries.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 
 /** One fault of one process: it crashes and restarts, it pauses, or it is cut off from all others for a while. */
 export type SingleFault = 'crash' | 'pause' | 'cut';

@@ -1,5 +1,5 @@
-import type { Simulation, SimulationSnapshot } from '../../simulation/kernel/simulation.ts';
-import type { Micros, ScriptEntry } from '../../simulation/kernel/types.ts';
+import type { Simulation, SimulationSnapshot } from '#engine/simulation/kernel/simulation.ts';
+import type { Micros, ScriptEntry } from '#engine/simulation/kernel/types.ts';
 
 const SNAPSHOT_COUNT = 32;
 

@@ -1,7 +1,7 @@
-import { describeCheckers } from '../../simulation/invariants/checker.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import { withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
-import type { Scenario, World } from '../../simulation/scenarios/types.ts';
+import { describeCheckers } from '#engine/simulation/invariants/checker.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { withDisplayNamesCapitalised } from '#engine/simulation/scenarios/names.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
 import type { VulnerabilityStrip } from './strips.ts';
 
 /** A period in which a fault violates an invariant, as plain data for `postMessage`. */

@@ -1,4 +1,4 @@
-import type { Address, Micros } from '../../simulation/kernel/types.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import { type FaultInterval, getIntervalMidpoint } from './faultIntervals.ts';
 import type { FaultViolation } from './faultTrial.ts';
 import type { TrialResults } from './trialResults.ts';

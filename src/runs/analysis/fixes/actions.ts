@@ -1,10 +1,10 @@
-import { listRepairs } from '../../failures/repairs.ts';
-import { getCutOffAddresses } from '../../simulation/kernel/partitionSides.ts';
-import { TRUE_RATE_PPM } from '../../simulation/kernel/processClock.ts';
-import type { Address, Command, Micros, ProcessView, Rule, WorldView } from '../../simulation/kernel/types.ts';
-import { withDisplayNames } from '../../simulation/scenarios/names.ts';
-import type { Scenario, World } from '../../simulation/scenarios/types.ts';
-import { getHarmRules } from '../../worlds/registry/harms.ts';
+import { listRepairs } from '#engine/failures/repairs.ts';
+import { getCutOffAddresses } from '#engine/simulation/kernel/partitionSides.ts';
+import { TRUE_RATE_PPM } from '#engine/simulation/kernel/processClock.ts';
+import type { Address, Command, Micros, ProcessView, Rule, WorldView } from '#engine/simulation/kernel/types.ts';
+import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import { getHarmRules } from '#worlds/registry/harms.ts';
 import { startRun } from '../run.ts';
 
 /** What an operator can do about a fault. */

@@ -1,8 +1,8 @@
-import { microsToMs } from '../../simulation/kernel/time.ts';
-import type { Command, Micros, Parameters } from '../../simulation/kernel/types.ts';
-import { mergeScripts, withoutScriptedChanges } from '../../simulation/scenarios/compare.ts';
-import type { Scenario, ScenarioEntry, World } from '../../simulation/scenarios/types.ts';
-import { clamp } from '../../utils/math.ts';
+import { clamp } from '#common/utils/math.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import type { Command, Micros, Parameters } from '#engine/simulation/kernel/types.ts';
+import { mergeScripts, withoutScriptedChanges } from '#engine/simulation/scenarios/compare.ts';
+import type { Scenario, ScenarioEntry, World } from '#engine/simulation/scenarios/types.ts';
 
 type Run = { readonly scenario: Scenario; readonly world: World };
 

@@ -1,7 +1,7 @@
-import { formatDuration } from '../../format/duration.ts';
-import type { Deadline, LateChange } from '../../narration/fix.ts';
-import { msToMicros } from '../../simulation/kernel/time.ts';
-import type { Command, Micros, Parameters } from '../../simulation/kernel/types.ts';
+import { formatDuration } from '#common/format/duration.ts';
+import type { Deadline, LateChange } from '#engine/narration/fix.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Command, Micros, Parameters } from '#engine/simulation/kernel/types.ts';
 import { needsRestart, toCommands, withChanges, withCommandsAt } from './changes.ts';
 import { describeChangeOf } from './describeFix.ts';
 import { findLatestHelpfulTime } from './latestHelpfulTime.ts';

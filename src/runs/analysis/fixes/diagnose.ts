@@ -1,10 +1,10 @@
-import type { Diagnosis, Fix, NamedFailure, RejectedFix } from '../../narration/fix.ts';
-import { type Harm, SEVERITY } from '../../simulation/scenarios/harm.ts';
-import { offersFix } from '../../simulation/scenarios/services.ts';
-import { applyTerms } from '../../simulation/scenarios/terms.ts';
-import type { Service } from '../../simulation/scenarios/types.ts';
-import { getExplanations } from '../../worlds/registry/explanations.ts';
-import { failureNames } from '../../worlds/registry/failureNames.prepared.ts';
+import type { Diagnosis, Fix, NamedFailure, RejectedFix } from '#engine/narration/fix.ts';
+import { type Harm, SEVERITY } from '#engine/simulation/scenarios/harm.ts';
+import { offersFix } from '#engine/simulation/scenarios/services.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
+import type { Service } from '#engine/simulation/scenarios/types.ts';
+import { getExplanations } from '#worlds/registry/explanations.ts';
+import { failureNames } from '#worlds/registry/failureNames.prepared.ts';
 import { describeChanges, describeTrial, describeUnchanged } from './describeFix.ts';
 import { detect, findMatches, type Match } from './matches.ts';
 import { findOnsetMs } from './onset.ts';

@@ -1,10 +1,10 @@
-import type { Diagnosis, Fix, FixReport } from '../../narration/fix.ts';
-import type { Command } from '../../simulation/kernel/types.ts';
-import { getLogFindings } from '../../simulation/log-evidence/finding.ts';
-import type { Harm } from '../../simulation/scenarios/harm.ts';
-import { getReplayOff } from '../../simulation/scenarios/logReplay.ts';
-import { hasService } from '../../simulation/scenarios/services.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { Diagnosis, Fix, FixReport } from '#engine/narration/fix.ts';
+import type { Command } from '#engine/simulation/kernel/types.ts';
+import { getLogFindings } from '#engine/simulation/log-evidence/finding.ts';
+import type { Harm } from '#engine/simulation/scenarios/harm.ts';
+import { getReplayOff } from '#engine/simulation/scenarios/logReplay.ts';
+import { hasService } from '#engine/simulation/scenarios/services.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { inlineRandomFaults } from '../shrink.ts';
 import { findPastActions } from './actionFixes.ts';
 import { getEffectiveChanges, toChanges, toCommands, withChanges } from './changes.ts';

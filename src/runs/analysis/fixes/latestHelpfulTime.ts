@@ -1,4 +1,4 @@
-import type { Micros } from '../../simulation/kernel/types.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 
 /** Fractions of the helpful range that are rechecked, in case the predicate is not monotonic. */
 const SPOT_CHECK_FRACTIONS = [0.25, 0.5, 0.75];

@@ -1,8 +1,8 @@
-import type { Diagnosis } from '../../narration/fix.ts';
-import { findJobEvidence, isRetryUnproven } from '../../simulation/log-evidence/errorGroup.ts';
-import type { Harm } from '../../simulation/scenarios/harm.ts';
-import { getReplayOff } from '../../simulation/scenarios/logReplay.ts';
-import { getHarmRules } from '../../worlds/registry/harms.ts';
+import type { Diagnosis } from '#engine/narration/fix.ts';
+import { findJobEvidence, isRetryUnproven } from '#engine/simulation/log-evidence/errorGroup.ts';
+import type { Harm } from '#engine/simulation/scenarios/harm.ts';
+import { getReplayOff } from '#engine/simulation/scenarios/logReplay.ts';
+import { getHarmRules } from '#worlds/registry/harms.ts';
 import { GIVEN_UP_KINDS, isImportedLog } from './simulatedLog.ts';
 import { getAmount, type RunSummary } from './summary.ts';
 import { type Baseline, getGain, isHelpful, MIN_CHANGE, type Trial } from './trial.ts';

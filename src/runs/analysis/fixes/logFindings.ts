@@ -1,10 +1,10 @@
-import type { Diagnosis } from '../../narration/fix.ts';
-import { describeLog, type LogText } from '../../simulation/log-evidence/describeLog.ts';
-import { getErrorGroups } from '../../simulation/log-evidence/errorGroup.ts';
-import { getLogFindings, isRepeatFinding } from '../../simulation/log-evidence/finding.ts';
-import { type Harm, SEVERITY } from '../../simulation/scenarios/harm.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { failureNames } from '../../worlds/registry/failureNames.prepared.ts';
+import type { Diagnosis } from '#engine/narration/fix.ts';
+import { describeLog, type LogText } from '#engine/simulation/log-evidence/describeLog.ts';
+import { getErrorGroups } from '#engine/simulation/log-evidence/errorGroup.ts';
+import { getLogFindings, isRepeatFinding } from '#engine/simulation/log-evidence/finding.ts';
+import { type Harm, SEVERITY } from '#engine/simulation/scenarios/harm.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { failureNames } from '#worlds/registry/failureNames.prepared.ts';
 import { toUndiagnosed } from './diagnose.ts';
 import { getAmount, type RunSummary } from './summary.ts';
 import { MIN_CHANGE } from './trial.ts';

@@ -1,10 +1,10 @@
-import type { RunEvidence } from '../../failures/evidence.ts';
-import type { Detection, Failure } from '../../failures/failure.ts';
-import { HEADROOM } from '../../failures/formulas.ts';
-import { RunHistory } from '../../narration/runHistory.ts';
-import { SEVERITY } from '../../simulation/scenarios/harm.ts';
-import { getExplanations } from '../../worlds/registry/explanations.ts';
-import { getHarmRules } from '../../worlds/registry/harms.ts';
+import type { RunEvidence } from '#engine/failures/evidence.ts';
+import type { Detection, Failure } from '#engine/failures/failure.ts';
+import { HEADROOM } from '#engine/failures/formulas.ts';
+import { RunHistory } from '#engine/narration/runHistory.ts';
+import { SEVERITY } from '#engine/simulation/scenarios/harm.ts';
+import { getExplanations } from '#worlds/registry/explanations.ts';
+import { getHarmRules } from '#worlds/registry/harms.ts';
 import { findOnsetMs, withoutEarlierJobs } from './onset.ts';
 import { getExampleQuestions } from './questions.ts';
 import { getAmount, type RunSummary } from './summary.ts';

@@ -1,8 +1,8 @@
-import { findSettingChanges } from '../../failures/evidence.ts';
-import { RunHistory } from '../../narration/runHistory.ts';
-import { microsToMs, msToMicros } from '../../simulation/kernel/time.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import { getHarmRules } from '../../worlds/registry/harms.ts';
+import { findSettingChanges } from '#engine/failures/evidence.ts';
+import { RunHistory } from '#engine/narration/runHistory.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { getHarmRules } from '#worlds/registry/harms.ts';
 import { getExampleQuestions, getJobSpans } from './questions.ts';
 import type { HarmCase, RunSummary } from './summary.ts';
 import type { Baseline } from './trial.ts';

@@ -1,4 +1,4 @@
-import type { RecordedRun } from '../../narration/runHistory.ts';
+import type { RecordedRun } from '#engine/narration/runHistory.ts';
 
 /** The one trace that is held, and the run that it belongs to. */
 let held: { readonly owner: RecordedRun; readonly recorded: RecordedRun } | undefined;

@@ -1,7 +1,7 @@
-import { HEADROOM } from '../../failures/formulas.ts';
-import { getEntryMs } from '../../narration/runEvents.ts';
-import type { Harm } from '../../simulation/scenarios/harm.ts';
-import { getHarmRules } from '../../worlds/registry/harms.ts';
+import { HEADROOM } from '#engine/failures/formulas.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import type { Harm } from '#engine/simulation/scenarios/harm.ts';
+import { getHarmRules } from '#worlds/registry/harms.ts';
 import { getAmount, type RunSummary } from './summary.ts';
 
 /* Causes and fixes for an imported log are measured in a simulation of it. This says where those figures could mislead. */

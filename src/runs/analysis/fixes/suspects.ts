@@ -1,14 +1,14 @@
-import { type Fault, findFirstEffect, findScriptedFaults } from '../../failures/faults.ts';
-import { type RecordedRun, RunHistory } from '../../narration/runHistory.ts';
-import { timeLink } from '../../narration/wording.ts';
-import { isKind } from '../../simulation/kernel/trace.ts';
-import type { Json, KernelEntry, Parameters } from '../../simulation/kernel/types.ts';
-import { formatParameterValue, formatPhrase } from '../../simulation/scenarios/formatParameter.ts';
-import { liftsJobLimit } from '../../simulation/scenarios/jobLimit.ts';
-import { sortedJson } from '../../simulation/scenarios/json.ts';
-import type { ParameterDescription, Scenario, ScenarioEntry } from '../../simulation/scenarios/types.ts';
-import { getExplanations } from '../../worlds/registry/explanations.ts';
-import { getHarmRules } from '../../worlds/registry/harms.ts';
+import { type Fault, findFirstEffect, findScriptedFaults } from '#engine/failures/faults.ts';
+import { type RecordedRun, RunHistory } from '#engine/narration/runHistory.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import { isKind } from '#engine/simulation/kernel/trace.ts';
+import type { Json, KernelEntry, Parameters } from '#engine/simulation/kernel/types.ts';
+import { formatParameterValue, formatPhrase } from '#engine/simulation/scenarios/formatParameter.ts';
+import { liftsJobLimit } from '#engine/simulation/scenarios/jobLimit.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import type { ParameterDescription, Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { getExplanations } from '#worlds/registry/explanations.ts';
+import { getHarmRules } from '#worlds/registry/harms.ts';
 import { getParametersBefore } from './changes.ts';
 import type { RunSummary } from './summary.ts';
 

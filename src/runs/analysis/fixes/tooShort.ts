@@ -1,7 +1,7 @@
-import type { Attempt, RunEvidence } from '../../failures/evidence.ts';
-import { HEADROOM } from '../../failures/formulas.ts';
-import type { Harm } from '../../simulation/scenarios/harm.ts';
-import { getHarmRules } from '../../worlds/registry/harms.ts';
+import type { Attempt, RunEvidence } from '#engine/failures/evidence.ts';
+import { HEADROOM } from '#engine/failures/formulas.ts';
+import type { Harm } from '#engine/simulation/scenarios/harm.ts';
+import { getHarmRules } from '#worlds/registry/harms.ts';
 import { getParametersBefore } from './changes.ts';
 import type { RunSummary } from './summary.ts';
 import { toEvidence } from './toEvidence.ts';

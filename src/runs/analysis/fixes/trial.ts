@@ -1,7 +1,7 @@
-import type { StandardFix } from '../../failures/failure.ts';
-import { MAX_ANALYSED_EVENTS } from '../../simulation/scenarios/eventLimit.ts';
-import { type Harm, SEVERITY } from '../../simulation/scenarios/harm.ts';
-import type { Scenario, World } from '../../simulation/scenarios/types.ts';
+import type { StandardFix } from '#engine/failures/failure.ts';
+import { MAX_ANALYSED_EVENTS } from '#engine/simulation/scenarios/eventLimit.ts';
+import { type Harm, SEVERITY } from '#engine/simulation/scenarios/harm.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
 import { releaseHeldTrace, withReleasableTrace } from './releaseTrace.ts';
 import {
   type Focus,

@@ -1,10 +1,10 @@
-import { findFirstEffect } from '../../failures/faults.ts';
-import { HEADROOM } from '../../failures/formulas.ts';
-import { type RecordedRun, RunHistory } from '../../narration/runHistory.ts';
-import { splitTimeLinks } from '../../narration/wording.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import { formatList } from '../../utils/text.ts';
-import { getHarmRules } from '../../worlds/registry/harms.ts';
+import { formatList } from '#common/utils/text.ts';
+import { findFirstEffect } from '#engine/failures/faults.ts';
+import { HEADROOM } from '#engine/failures/formulas.ts';
+import { type RecordedRun, RunHistory } from '#engine/narration/runHistory.ts';
+import { splitTimeLinks } from '#engine/narration/wording.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { getHarmRules } from '#worlds/registry/harms.ts';
 import { deltaDebug } from '../deltaDebug.ts';
 import { describeChangeOf } from './describeFix.ts';
 import { type RunSummary, showsHarm, withFocus } from './summary.ts';

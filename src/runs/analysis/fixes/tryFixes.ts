@@ -1,6 +1,6 @@
-import type { StandardFix } from '../../failures/failure.ts';
-import type { Parameters } from '../../simulation/kernel/types.ts';
-import { sortedJson } from '../../simulation/scenarios/json.ts';
+import type { StandardFix } from '#engine/failures/failure.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
 import { getEffectiveChanges, isInForceFrom, withChanges } from './changes.ts';
 import { withoutAssumedRetries } from './logEvidence.ts';
 import type { Match } from './matches.ts';

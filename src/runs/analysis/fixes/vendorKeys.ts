@@ -1,9 +1,9 @@
-import type { VendorKey } from '../../narration/fix.ts';
-import type { Json, Parameters } from '../../simulation/kernel/types.ts';
-import { formatVendorValue } from '../../vendors/formatDefault.ts';
-import { getSettingRows } from '../../vendors/lookup.ts';
-import type { VendorRow } from '../../vendors/row.ts';
-import { STACKS } from '../../vendors/stacks.ts';
+import type { VendorKey } from '#engine/narration/fix.ts';
+import type { Json, Parameters } from '#engine/simulation/kernel/types.ts';
+import { formatVendorValue } from '#engine/vendors/formatDefault.ts';
+import { getSettingRows } from '#engine/vendors/lookup.ts';
+import type { VendorRow } from '#engine/vendors/row.ts';
+import { STACKS } from '#engine/vendors/stacks.ts';
 
 /** For each changed setting, each vendor's first key that can make the change. */
 export function getFixVendorKeys(changes: Parameters, worldId: string, settings?: Parameters): readonly VendorKey[] {

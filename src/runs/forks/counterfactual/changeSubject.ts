@@ -1,8 +1,8 @@
-import { isSwitch } from '../../simulation/scenarios/fixRows.ts';
-import { withDisplayNames } from '../../simulation/scenarios/names.ts';
-import { isNetworkRecovery } from '../../simulation/scenarios/recoveries.ts';
-import type { ScenarioEntry, World } from '../../simulation/scenarios/types.ts';
-import { capitalize, formatList, uncapitalize } from '../../utils/text.ts';
+import { capitalize, formatList, uncapitalize } from '#common/utils/text.ts';
+import { isSwitch } from '#engine/simulation/scenarios/fixRows.ts';
+import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import { isNetworkRecovery } from '#engine/simulation/scenarios/recoveries.ts';
+import type { ScenarioEntry, World } from '#engine/simulation/scenarios/types.ts';
 import type { Gesture } from '../gestures.ts';
 import type { FixChange } from './fixChange.ts';
 

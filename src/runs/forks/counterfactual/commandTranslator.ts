@@ -1,5 +1,5 @@
-import { getProcesses } from '../../simulation/kernel/processLookup.ts';
-import type { Address, Command, InFlight, KernelWorld, WorldView } from '../../simulation/kernel/types.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address, Command, InFlight, KernelWorld, WorldView } from '#engine/simulation/kernel/types.ts';
 
 /** What a command acts on, and only the user's run has. */
 export type MissingTarget = { readonly kind: 'process'; readonly address: Address } | { readonly kind: 'message' };

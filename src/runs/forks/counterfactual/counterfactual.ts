@@ -1,12 +1,12 @@
+import { EventLimitError } from '#engine/simulation/kernel/simulation.ts';
+import type { Micros, ScriptEntry } from '#engine/simulation/kernel/types.ts';
+import { MAX_COUNTERFACTUAL_EVENTS } from '#engine/simulation/scenarios/eventLimit.ts';
+import { toKernelScript } from '#engine/simulation/scenarios/scenario.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import { getSampleMicros } from '../../playback/alarms.ts';
 import type { MetricSample } from '../../playback/metricSamples.ts';
 import { viewingToMicros } from '../../playback/playground.ts';
 import { isFelt, readValue } from '../../playback/scoreboard.ts';
-import { EventLimitError } from '../../simulation/kernel/simulation.ts';
-import type { Micros, ScriptEntry } from '../../simulation/kernel/types.ts';
-import { MAX_COUNTERFACTUAL_EVENTS } from '../../simulation/scenarios/eventLimit.ts';
-import { toKernelScript } from '../../simulation/scenarios/scenario.ts';
-import type { ScenarioEntry } from '../../simulation/scenarios/types.ts';
 import { compare, type Difference } from '../comparison.ts';
 import { selectEffect } from '../effect.ts';
 import { createFork, type ForkSample } from '../fork.ts';

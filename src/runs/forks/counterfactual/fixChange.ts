@@ -1,6 +1,6 @@
-import { msToMicros } from '../../simulation/kernel/time.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import type { ScenarioEntry } from '../../simulation/scenarios/types.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import { type Gesture, isSoonAfter, listGestures, type Run } from '../gestures.ts';
 
 /** Fixes and repairs that were made together. */

@@ -1,8 +1,8 @@
-import { formatDuration } from '../../format/duration.ts';
+import { formatDuration } from '#common/format/duration.ts';
+import { joinLabel, uncapitalize } from '#common/utils/text.ts';
+import { formatOutcome } from '#worlds/common/picture/outcome.ts';
+import { fixCosts } from '#worlds/registry/fixCosts.prepared.ts';
 import { describeFigure } from '../../playback/scoreboard.ts';
-import { joinLabel, uncapitalize } from '../../utils/text.ts';
-import { fixCosts } from '../../worlds/registry/fixCosts.prepared.ts';
-import { formatOutcome } from '../../worlds/shared/picture/outcome.ts';
 import { describeGain, describeGap } from '../effect.ts';
 import type { Move } from './moves.ts';
 import type { Offer } from './offers.ts';

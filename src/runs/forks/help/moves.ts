@@ -1,5 +1,6 @@
-import { listRepairs } from '../../failures/repairs.ts';
-import type { Command, Parameters, WorldView } from '../../simulation/kernel/types.ts';
+import { capitalize, formatList, uncapitalize } from '#common/utils/text.ts';
+import { listRepairs } from '#engine/failures/repairs.ts';
+import type { Command, Parameters, WorldView } from '#engine/simulation/kernel/types.ts';
 import {
   type FixOption,
   type FixSetting,
@@ -8,9 +9,8 @@ import {
   isSwitch,
   listOtherSettings,
   readOption,
-} from '../../simulation/scenarios/fixRows.ts';
-import { type PlaygroundSlider, readSlider } from '../../simulation/scenarios/sliders.ts';
-import { capitalize, formatList, uncapitalize } from '../../utils/text.ts';
+} from '#engine/simulation/scenarios/fixRows.ts';
+import { type PlaygroundSlider, readSlider } from '#engine/simulation/scenarios/sliders.ts';
 import type { PlaygroundRun } from '../playgroundRun.ts';
 
 export const MAX_COMBINED_MOVES = 3;

@@ -1,8 +1,8 @@
+import { sumBy } from '#common/utils/math.ts';
+import { getStrength } from '#engine/simulation/scenarios/fixRows.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
+import type { PlaygroundAlarm } from '#worlds/common/picture/playground.ts';
 import { isFelt, listTroubles, readAmount, WEIGHTS } from '../../playback/scoreboard.ts';
-import { getStrength } from '../../simulation/scenarios/fixRows.ts';
-import { sumBy } from '../../utils/math.ts';
-import type { Outcome } from '../../worlds/shared/picture/outcome.ts';
-import type { PlaygroundAlarm } from '../../worlds/shared/picture/playground.ts';
 import { compare, type Difference, getGap, servesMore, weigh } from '../comparison.ts';
 import { type Effect, isNewHarm, selectEffect, withoutInternalGains } from '../effect.ts';
 import type { Move } from './moves.ts';

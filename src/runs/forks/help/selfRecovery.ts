@@ -1,6 +1,6 @@
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { isFelt, listTroubles, readValue, WEIGHTS } from '../../playback/scoreboard.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import type { Outcome } from '../../worlds/shared/picture/outcome.ts';
 import type { Topic } from './offers.ts';
 import type { Trial } from './trials.ts';
 

@@ -1,10 +1,10 @@
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { MAX_TRIAL_EVENTS } from '#engine/simulation/scenarios/eventLimit.ts';
+import { toKernelScript } from '#engine/simulation/scenarios/scenario.ts';
+import type { PlaygroundAlarm } from '#worlds/common/picture/playground.ts';
 import { isRaised } from '../../playback/alarms.ts';
 import { withActions } from '../../playback/editableScenario.ts';
 import { withLogReplayEnded } from '../../playback/logReplay.ts';
-import type { Micros } from '../../simulation/kernel/types.ts';
-import { MAX_TRIAL_EVENTS } from '../../simulation/scenarios/eventLimit.ts';
-import { toKernelScript } from '../../simulation/scenarios/scenario.ts';
-import type { PlaygroundAlarm } from '../../worlds/shared/picture/playground.ts';
 import { createFork, type ForkPeriod, type ForkSample } from '../fork.ts';
 import type { PlaygroundRun } from '../playgroundRun.ts';
 import { runUntil, type Task } from '../task.ts';

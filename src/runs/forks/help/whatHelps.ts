@@ -1,6 +1,6 @@
+import type { Micros, Parameters } from '#engine/simulation/kernel/types.ts';
 import { viewingToMicros } from '../../playback/playground.ts';
 import { isFelt, listTroubles } from '../../playback/scoreboard.ts';
-import type { Micros, Parameters } from '../../simulation/kernel/types.ts';
 import type { PlaygroundRun } from '../playgroundRun.ts';
 import type { Task } from '../task.ts';
 import { MoveSearch } from './moveSearch.ts';

@@ -1,4 +1,4 @@
-import type { ProgramEvent } from '../../simulation/programs/protocol.ts';
+import type { ProgramEvent } from '#engine/simulation/programs/protocol.ts';
 
 /* The names and types that the guest's files share with each other, and with the host. */
 

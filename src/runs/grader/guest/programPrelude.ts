@@ -1,4 +1,4 @@
-import type { CallOutcome, ProgramExit, ProgramInput, ProgramWarning } from '../../simulation/programs/protocol.ts';
+import type { CallOutcome, ProgramExit, ProgramInput, ProgramWarning } from '#engine/simulation/programs/protocol.ts';
 import {
   describeCallLimit,
   type Fields,

@@ -1,4 +1,4 @@
-import type { Saved } from '../../worlds/replicated-queue/teaching/program/server/state.ts';
+import type { Saved } from '#worlds/raft/teaching/program/server/state.ts';
 import type { GuestLibrary, HandlerRequest, LibraryTools, Method } from './contract.ts';
 import { createMessagePrototype } from './raftMessages.ts';
 import { createState } from './raftState.ts';

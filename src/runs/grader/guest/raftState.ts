@@ -1,4 +1,4 @@
-import type { LogEntry, Saved } from '../../worlds/replicated-queue/teaching/program/server/state.ts';
+import type { LogEntry, Saved } from '#worlds/raft/teaching/program/server/state.ts';
 import type { Fields, LibraryTools, Place } from './contract.ts';
 
 type Log = Saved['log'];

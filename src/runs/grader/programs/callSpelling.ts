@@ -1,8 +1,8 @@
-import { formatMs } from '../../format/duration.ts';
-import type { Json } from '../../simulation/kernel/types.ts';
-import type { CallOutcome } from '../../simulation/programs/protocol.ts';
-import { capitalize } from '../../utils/text.ts';
-import { isObject } from '../../utils/values.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { isObject } from '#common/utils/values.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import type { CallOutcome } from '#engine/simulation/programs/protocol.ts';
 import { isCSharp } from '../csharpDetection.ts';
 import { type CallRow, isSleep } from './evidence.ts';
 import { spellRaftInCSharp } from './raftSpelling.ts';

@@ -1,4 +1,4 @@
-import { getApiName, type Level, type Program } from '../../worlds/shared/programs/program.ts';
+import { getApiName, type Level, type Program } from '#worlds/common/programs/program.ts';
 import { spellInCSharp } from './csharpNames.ts';
 import { type ApiEntry, COMMON_API, CSHARP_TEXTS, type CSharpTexts } from './csharpTexts.ts';
 import type { LevelGuide, ProgramGuide } from './servedFile.ts';

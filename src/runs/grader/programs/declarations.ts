@@ -1,5 +1,5 @@
-import { capitalize } from '../../utils/text.ts';
-import { getApiName, type Program } from '../../worlds/shared/programs/program.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { getApiName, type Program } from '#worlds/common/programs/program.ts';
 
 type ProgramTypes = {
   /** By object, its members. The program's API documents `receive` of `queue` as `queue.receive`. */

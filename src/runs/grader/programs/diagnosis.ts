@@ -1,5 +1,5 @@
-import { withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
-import type { World } from '../../simulation/scenarios/types.ts';
+import { withDisplayNamesCapitalised } from '#engine/simulation/scenarios/names.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
 import { describeFailure, getEvidence } from './evidenceCards.ts';
 import type { ProgramRun } from './levels.ts';
 import { isSameCode } from './sameCode.ts';

@@ -1,6 +1,6 @@
-import type { Address, Json, Micros, TraceEntry } from '../../simulation/kernel/types.ts';
-import type { CallOutcome, Notice, PendingCall, ProgramExit } from '../../simulation/programs/protocol.ts';
-import type { CallNote, Harm, Library } from '../../worlds/shared/programs/program.ts';
+import type { Address, Json, Micros, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { CallOutcome, Notice, PendingCall, ProgramExit } from '#engine/simulation/programs/protocol.ts';
+import type { CallNote, Harm, Library } from '#worlds/common/programs/program.ts';
 
 /** A call of the program, or something that happened to its process. Everything in it is read from the trace. */
 export type CallRow = {

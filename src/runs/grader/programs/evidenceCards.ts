@@ -1,8 +1,8 @@
-import { formatRunningSeconds } from '../../format/clock.ts';
-import { formatCount } from '../../format/format.ts';
-import type { Address, Json, Micros } from '../../simulation/kernel/types.ts';
-import { joinLabel } from '../../utils/text.ts';
-import { isObject } from '../../utils/values.ts';
+import { formatRunningSeconds } from '#common/format/clock.ts';
+import { formatCount } from '#common/format/format.ts';
+import { joinLabel } from '#common/utils/text.ts';
+import { isObject } from '#common/utils/values.ts';
+import type { Address, Json, Micros } from '#engine/simulation/kernel/types.ts';
 import { isBackgroundTimer, type SpelledRow, spellInLanguageOf } from './callSpelling.ts';
 import { type CallRow, type EvidenceQuery, isFault, isSleep, selectEvidence } from './evidence.ts';
 import { formatLineAndCaller, withFileNames } from './listing.ts';

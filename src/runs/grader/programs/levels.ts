@@ -1,7 +1,7 @@
-import type { RecordedRun } from '../../narration/runHistory.ts';
-import { EventLimitError } from '../../simulation/kernel/simulation.ts';
-import { microsToMs } from '../../simulation/kernel/time.ts';
-import type { Command, Json, TraceEntry } from '../../simulation/kernel/types.ts';
+import type { RecordedRun } from '#engine/narration/runHistory.ts';
+import { EventLimitError } from '#engine/simulation/kernel/simulation.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import type { Command, Json, TraceEntry } from '#engine/simulation/kernel/types.ts';
 import {
   LimitError,
   ProgramError,
@@ -9,12 +9,11 @@ import {
   type ProgramOutput,
   type ProgramWarning,
   toProgramRule,
-} from '../../simulation/programs/protocol.ts';
-import { describeEventLimit, MAX_TAPE_EVENTS } from '../../simulation/scenarios/eventLimit.ts';
-import type { Scenario, ScenarioEntry } from '../../simulation/scenarios/types.ts';
-import { getWorld } from '../../worlds/registry/worlds.ts';
-import type { FaultStep } from '../../worlds/shared/programs/faultPlan.ts';
-import { createLevelScenario } from '../../worlds/shared/programs/levelScenario.ts';
+} from '#engine/simulation/programs/protocol.ts';
+import { describeEventLimit, MAX_TAPE_EVENTS } from '#engine/simulation/scenarios/eventLimit.ts';
+import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import type { FaultStep } from '#worlds/common/programs/faultPlan.ts';
+import { createLevelScenario } from '#worlds/common/programs/levelScenario.ts';
 import {
   type Harm,
   isFreePlay,
@@ -24,7 +23,8 @@ import {
   type Question,
   type RuleWarning,
   withProgram,
-} from '../../worlds/shared/programs/program.ts';
+} from '#worlds/common/programs/program.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { isCSharp } from '../csharpDetection.ts';
 import { type CodeError, RuleCodeError } from '../ruleCodeError.ts';
 import { type CallRow, listCalls } from './evidence.ts';

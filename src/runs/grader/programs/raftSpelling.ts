@@ -1,4 +1,4 @@
-import { capitalize } from '../../utils/text.ts';
+import { capitalize } from '#common/utils/text.ts';
 
 /* Raft's lessons, failures and steps are written once, with TypeScript's names. C#'s names follow from those. */
 

@@ -1,12 +1,12 @@
+import type { RecordedRun } from '#engine/narration/runHistory.ts';
+import type { Simulation } from '#engine/simulation/kernel/simulation.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { type Direction, type Level, type Program, withProgram } from '#worlds/common/programs/program.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { toRecordedRun } from '../../analysis/record.ts';
 import { type RunOptions, startRun } from '../../analysis/run.ts';
-import type { RecordedRun } from '../../narration/runHistory.ts';
-import type { Simulation } from '../../simulation/kernel/simulation.ts';
-import { microsToMs, msToMicros } from '../../simulation/kernel/time.ts';
-import type { TraceEntry } from '../../simulation/kernel/types.ts';
-import type { Scenario, ScenarioEntry } from '../../simulation/scenarios/types.ts';
-import { getWorld } from '../../worlds/registry/worlds.ts';
-import { type Direction, type Level, type Program, withProgram } from '../../worlds/shared/programs/program.ts';
 
 const IDLE_CHECK_INTERVAL_MS = 1_000;
 /** A run ends once it has been idle for this long, so that its last messages arrive. */

@@ -1,5 +1,5 @@
-import { findProgram } from '../../worlds/registry/programs.ts';
-import { findPlayableLevel, type Level, type Program } from '../../worlds/shared/programs/program.ts';
+import { findPlayableLevel, type Level, type Program } from '#worlds/common/programs/program.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 import type { CodeEvent, ProgramRequest } from '../messages.ts';
 import type { Engine } from '../sandbox/sandbox.ts';
 import { tryPlan } from '../search/tryPlan.ts';

@@ -1,6 +1,6 @@
-import { formatCounted } from '../../format/format.ts';
-import type { ProgramWarning } from '../../simulation/programs/protocol.ts';
-import type { RuleWarning } from '../../worlds/shared/programs/program.ts';
+import { formatCounted } from '#common/format/format.ts';
+import type { ProgramWarning } from '#engine/simulation/programs/protocol.ts';
+import type { RuleWarning } from '#worlds/common/programs/program.ts';
 import { formatLineAndCaller, withFileNames } from './listing.ts';
 
 /** By level, from all its runs. */

@@ -1,4 +1,5 @@
 import type { JSValueHandle, QuickJS } from 'quickjs-wasi';
+import { capitalize } from '#common/utils/text.ts';
 import {
   LimitError,
   ProgramError,
@@ -6,9 +7,8 @@ import {
   type ProgramInput,
   type ProgramOutput,
   type ProgramWarning,
-} from '../../simulation/programs/protocol.ts';
-import { capitalize } from '../../utils/text.ts';
-import { getCallNames, type Program } from '../../worlds/shared/programs/program.ts';
+} from '#engine/simulation/programs/protocol.ts';
+import { getCallNames, type Program } from '#worlds/common/programs/program.ts';
 import { formatCSharpPointer, isCSharp } from '../csharpDetection.ts';
 import { describeCallLimit, type GuestSpec, PROGRAM_FILE } from '../guest/contract.ts';
 import { type CodeError, RuleCodeError } from '../ruleCodeError.ts';

@@ -1,6 +1,6 @@
-import type { Scenario } from '../../simulation/scenarios/types.ts';
-import type { FaultPlan } from '../../worlds/shared/programs/faultPlan.ts';
-import type { Harm, Level, Program } from '../../worlds/shared/programs/program.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { FaultPlan } from '#worlds/common/programs/faultPlan.ts';
+import type { Harm, Level, Program } from '#worlds/common/programs/program.ts';
 import type { CodeError } from '../ruleCodeError.ts';
 import type { PlanOutcome } from '../search/tryPlan.ts';
 import type { ProgramRun } from './levels.ts';

@@ -1,5 +1,5 @@
-import { LimitError, type ProgramInput, type ProgramOutput } from '../../simulation/programs/protocol.ts';
-import type { Program } from '../../worlds/shared/programs/program.ts';
+import { LimitError, type ProgramInput, type ProgramOutput } from '#engine/simulation/programs/protocol.ts';
+import type { Program } from '#worlds/common/programs/program.ts';
 
 /* Stops a runaway program. A step is one input to the program, with the calls that it makes until it waits again. */
 

@@ -1,6 +1,6 @@
 import type { QuickJS } from 'quickjs-wasi';
-import type { Json } from '../../simulation/kernel/types.ts';
-import type { Exercise } from '../../worlds/shared/exercises/exercise.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import type { Exercise } from '#worlds/common/exercises/exercise.ts';
 import { formatCSharpPointer, isCSharp } from '../csharpDetection.ts';
 import { RuleCodeError } from '../ruleCodeError.ts';
 import { getGuestScript } from './guestScript.ts';

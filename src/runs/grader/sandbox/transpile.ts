@@ -1,6 +1,6 @@
 import type { JSValueHandle, QuickJS } from 'quickjs-wasi';
 import { type Options, transform } from 'sucrase';
-import { uncapitalize } from '../../utils/text.ts';
+import { uncapitalize } from '#common/utils/text.ts';
 import { RuleCodeError } from '../ruleCodeError.ts';
 import { closeScopes } from './closeScopes.ts';
 import { type Loops, type LoopTracker, stampLoops } from './loops.ts';

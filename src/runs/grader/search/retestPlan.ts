@@ -1,5 +1,5 @@
-import { MAX_SEED } from '../../simulation/scenarios/scriptValidation.ts';
-import type { FaultPlan } from '../../worlds/shared/programs/faultPlan.ts';
+import { MAX_SEED } from '#engine/simulation/scenarios/scriptValidation.ts';
+import type { FaultPlan } from '#worlds/common/programs/faultPlan.ts';
 import type { PlanFailure, PlanRunner } from './tryPlan.ts';
 
 /** Changed code draws other timeouts, so under one seed a plan can pass by luck. */

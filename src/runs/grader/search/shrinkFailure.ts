@@ -1,5 +1,5 @@
-import type { FaultPlan } from '../../worlds/shared/programs/faultPlan.ts';
-import type { FaultSearch } from '../../worlds/shared/programs/program.ts';
+import type { FaultPlan } from '#worlds/common/programs/faultPlan.ts';
+import type { FaultSearch } from '#worlds/common/programs/program.ts';
 import { withLaterSeed } from './retestPlan.ts';
 import type { PlanFailure, PlanOutcome } from './tryPlan.ts';
 

@@ -1,7 +1,7 @@
-import { microsToMs } from '../../simulation/kernel/time.ts';
-import type { Micros, TraceEntry } from '../../simulation/kernel/types.ts';
-import type { FaultPlan, FaultStep } from '../../worlds/shared/programs/faultPlan.ts';
-import type { Program } from '../../worlds/shared/programs/program.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import type { Micros, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { FaultPlan, FaultStep } from '#worlds/common/programs/faultPlan.ts';
+import type { Program } from '#worlds/common/programs/program.ts';
 import { findLimit, getLevelScenario, runProgram, toMistake } from '../programs/levels.ts';
 import type { OpenHost } from '../programs/runtime.ts';
 import type { CodeError } from '../ruleCodeError.ts';

@@ -1,6 +1,6 @@
-import { IS_WORK_FILE, isWorkFile } from '../../simulation/scenarios/workFileFormat.ts';
-import { decodeLeniently } from '../../utils/decodeLeniently.ts';
-import { capitalize } from '../../utils/text.ts';
+import { decodeLeniently } from '#common/utils/decodeLeniently.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { IS_WORK_FILE, isWorkFile } from '#engine/simulation/scenarios/workFileFormat.ts';
 import { type ConfigFile, formatPlace, type Refusal, type StackKeys, UNNAMED } from './types.ts';
 
 export const MAX_CONFIG_BYTES = 1_048_576;

@@ -1,4 +1,4 @@
-import { formatCount } from '../../format/format.ts';
+import { formatCount } from '#common/format/format.ts';
 import type { Assumption, Refusal } from './types.ts';
 
 /** One key of a file, with its value as text. A list's items are joined by commas. */

@@ -1,5 +1,5 @@
-import { normalizeKey } from '../../vendors/lookup.ts';
-import type { StackId } from '../../vendors/stacks.ts';
+import { normalizeKey } from '#engine/vendors/lookup.ts';
+import type { StackId } from '#engine/vendors/stacks.ts';
 import type { ConfigEntry } from './entry.ts';
 
 /* Tells a file's stacks from keys that no other stack has. Words such as `timeout` or `group.id` tell nothing. */

@@ -1,4 +1,4 @@
-import { isKafka } from '../../vendors/stacks.ts';
+import { isKafka } from '#engine/vendors/stacks.ts';
 import { FileRefusal } from './entry.ts';
 import { type InferredStacks, inferStacks } from './inferStacks.ts';
 import type { ParsedFile } from './parseFile.ts';

@@ -1,7 +1,7 @@
 // The package's main file is UMD, which bundlers can't follow.
 
 import { stripComments } from 'jsonc-parser/lib/esm/main.js';
-import { formatCount } from '../../format/format.ts';
+import { formatCount } from '#common/format/format.ts';
 import { type ConfigEntry, FileRefusal, readFlags, splitWords, unrenderedTemplate } from './entry.ts';
 import { COMMENT_OR_BLANK, readFlatDocuments } from './flatEntries.ts';
 import { flatten, HOOK_COMMAND, toHookEntry } from './flatten.ts';

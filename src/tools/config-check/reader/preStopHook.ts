@@ -1,4 +1,4 @@
-import { sum } from '../../utils/math.ts';
+import { sum } from '#common/utils/math.ts';
 import { expandVariable, getProgram, listCommands, type ShellCommand, type Variables, type Word } from './shell.ts';
 import type { Assumption, HookFacts } from './types.ts';
 

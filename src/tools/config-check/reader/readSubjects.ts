@@ -1,5 +1,5 @@
-import { IS_WORK_FILE, isWorkFile } from '../../simulation/scenarios/workFileFormat.ts';
-import type { StackId } from '../../vendors/stacks.ts';
+import { IS_WORK_FILE, isWorkFile } from '#engine/simulation/scenarios/workFileFormat.ts';
+import type { StackId } from '#engine/vendors/stacks.ts';
 import { MAX_CONFIG_BYTES, refuseFile, TOO_LARGE } from './decode.ts';
 import { withDistinctNames } from './distinctNames.ts';
 import { FileRefusal } from './entry.ts';

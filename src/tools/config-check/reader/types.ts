@@ -1,5 +1,5 @@
-import type { SettingValue, VendorRow } from '../../vendors/row.ts';
-import type { StackId } from '../../vendors/stacks.ts';
+import type { SettingValue, VendorRow } from '#engine/vendors/row.ts';
+import type { StackId } from '#engine/vendors/stacks.ts';
 
 /** The name of pasted text and of standard input. */
 export const UNNAMED = '-';

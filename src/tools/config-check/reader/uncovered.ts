@@ -1,4 +1,4 @@
-import { formatList } from '../../utils/text.ts';
+import { formatList } from '#common/utils/text.ts';
 import { refuseFile } from './decode.ts';
 import type { ParsedFile } from './parseFile.ts';
 import { getResources } from './readers/templateQueues.ts';

@@ -1,6 +1,6 @@
-import { formatList } from '../../utils/text.ts';
-import { convertVendorValue } from '../../vendors/readValue.ts';
-import type { SettingValue, VendorRow, VendorUnit } from '../../vendors/row.ts';
+import { formatList } from '#common/utils/text.ts';
+import { convertVendorValue } from '#engine/vendors/readValue.ts';
+import type { SettingValue, VendorRow, VendorUnit } from '#engine/vendors/row.ts';
 import type { Assumption, Definition, Field, FieldValue, Place, StackKeys } from './types.ts';
 
 /* Turns a key's text into a value. The limits are the vendor's, never the simulation's. */

@@ -1,4 +1,4 @@
-import type { Params } from '../../worlds/leader-election/model/parameters.ts';
+import type { Params } from '#worlds/leader-election/model/parameters.ts';
 import { FAILURES } from '../failures.ts';
 import { formatKeys, getField } from '../fields.ts';
 import { LINK_MS } from '../replay.ts';

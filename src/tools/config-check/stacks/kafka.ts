@@ -1,5 +1,5 @@
-import { formatCount } from '../../format/format.ts';
-import { capitalize } from '../../utils/text.ts';
+import { formatCount } from '#common/format/format.ts';
+import { capitalize } from '#common/utils/text.ts';
 import { FAILURES } from '../failures.ts';
 import { formatKeys } from '../fields.ts';
 import { FIX_CODES } from '../fixCodes.ts';

@@ -1,6 +1,6 @@
-import { normalizeKey } from '../../vendors/lookup.ts';
-import type { VendorRow } from '../../vendors/row.ts';
-import type { StackId } from '../../vendors/stacks.ts';
+import { normalizeKey } from '#engine/vendors/lookup.ts';
+import type { VendorRow } from '#engine/vendors/row.ts';
+import type { StackId } from '#engine/vendors/stacks.ts';
 import { getField } from '../fields.ts';
 import type { Field, StackKeys } from '../reader/types.ts';
 

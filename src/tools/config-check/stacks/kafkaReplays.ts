@@ -1,5 +1,5 @@
-import { formatCount } from '../../format/format.ts';
-import type { Params } from '../../worlds/streams/model/parameters.ts';
+import { formatCount } from '#common/format/format.ts';
+import type { Params } from '#worlds/streams/model/parameters.ts';
 import { LINK_MS, type Replay } from '../replay.ts';
 import { fillIn, RANGE_ASSIGNOR_NOTE, REPLAY_TEXTS } from '../replayTexts.ts';
 import { ceilToSeconds, type JobTimes, type Setup } from '../rule.ts';

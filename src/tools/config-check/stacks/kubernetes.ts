@@ -1,4 +1,4 @@
-import type { VendorRow } from '../../vendors/row.ts';
+import type { VendorRow } from '#engine/vendors/row.ts';
 import { FAILURES } from '../failures.ts';
 import { getField } from '../fields.ts';
 import { FIX_CODES } from '../fixCodes.ts';

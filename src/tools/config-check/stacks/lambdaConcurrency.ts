@@ -1,5 +1,5 @@
-import { formatCount } from '../../format/format.ts';
-import type { VendorRow } from '../../vendors/row.ts';
+import { formatCount } from '#common/format/format.ts';
+import type { VendorRow } from '#engine/vendors/row.ts';
 import { FAILURES } from '../failures.ts';
 import type { Facts, Field } from '../reader/types.ts';
 import { type Candidate, type ConfigProblem, type ConfigRule, validityRule } from '../rule.ts';

@@ -1,4 +1,4 @@
-import type { Params } from '../../worlds/work-queue/model/parameters.ts';
+import type { Params } from '#worlds/work-queue/model/parameters.ts';
 import { LINK_MS, type Replay } from '../replay.ts';
 import { fillIn, REPLAY_TEXTS } from '../replayTexts.ts';
 import { type Setup, time } from '../rule.ts';

@@ -1,7 +1,7 @@
-import { parseJson } from '../../simulation/scenarios/parseJson.ts';
-import { MAX_SCENARIO_FILE_BYTES } from '../../simulation/scenarios/scenarioFile.ts';
-import { isWorkFile } from '../../simulation/scenarios/workFileFormat.ts';
-import { decodeLeniently } from '../../utils/decodeLeniently.ts';
+import { decodeLeniently } from '#common/utils/decodeLeniently.ts';
+import { parseJson } from '#engine/simulation/scenarios/parseJson.ts';
+import { MAX_SCENARIO_FILE_BYTES } from '#engine/simulation/scenarios/scenarioFile.ts';
+import { isWorkFile } from '#engine/simulation/scenarios/workFileFormat.ts';
 
 /** Larger files would exhaust memory. */
 export const MAX_LOG_BYTES = 100_000_000;

@@ -1,5 +1,5 @@
 /*
- * Recipes for exporting a log that `readLog` can read from common systems. `tests/log-parser/logSources.test.ts` parses
+ * Recipes for exporting a log that `readLog` can read from common systems. `tests/tools/log-parser/logSources.test.ts` parses
  * the output of each.
  */
 

@@ -1,4 +1,4 @@
-import { formatCount } from '../../format/format.ts';
+import { formatCount } from '#common/format/format.ts';
 import { LogParseError } from './logParseError.ts';
 
 /*

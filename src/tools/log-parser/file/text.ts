@@ -1,5 +1,5 @@
-import { IS_WORK_FILE, isWorkFile } from '../../simulation/scenarios/workFileFormat.ts';
-import { decodeLeniently, removeNuls } from '../../utils/decodeLeniently.ts';
+import { decodeLeniently, removeNuls } from '#common/utils/decodeLeniently.ts';
+import { IS_WORK_FILE, isWorkFile } from '#engine/simulation/scenarios/workFileFormat.ts';
 import { NOT_A_LOG } from './isLog.ts';
 import { LogParseError } from './logParseError.ts';
 

@@ -1,4 +1,4 @@
-import { formatCount, formatCounted } from '../../format/format.ts';
+import { formatCount, formatCounted } from '#common/format/format.ts';
 
 /** Lines or rows that were left out for one reason. */
 type SkippedLines = {

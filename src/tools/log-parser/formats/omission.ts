@@ -1,5 +1,5 @@
-import { formatCount, formatCounted } from '../../format/format.ts';
-import { formatList } from '../../utils/text.ts';
+import { formatCount, formatCounted } from '#common/format/format.ts';
+import { formatList } from '#common/utils/text.ts';
 
 /** A part of a file that the report doesn't count. `--json` prints it as one of the report's caveats. */
 export type Omission =

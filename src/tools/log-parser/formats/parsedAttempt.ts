@@ -1,5 +1,5 @@
-import type { LogFinding } from '../../simulation/log-evidence/finding.ts';
-import type { NextRetry } from '../../simulation/log-evidence/nextRetry.ts';
+import type { LogFinding } from '#engine/simulation/log-evidence/finding.ts';
+import type { NextRetry } from '#engine/simulation/log-evidence/nextRetry.ts';
 import type { ClockFormat } from '../values/dates.ts';
 import type { Disposal } from '../values/disposal.ts';
 import type { ImportReport } from './importReport.ts';

@@ -1,11 +1,11 @@
-import { power } from '../../simulation/kernel/mathematics.ts';
+import { maxOf } from '#common/utils/math.ts';
+import { power } from '#engine/simulation/kernel/mathematics.ts';
 import type {
   ClassFinding,
   LogFinding,
   RepeatFinding,
   ShutdownFinding,
-} from '../../simulation/log-evidence/finding.ts';
-import { maxOf } from '../../utils/math.ts';
+} from '#engine/simulation/log-evidence/finding.ts';
 import type { Groups } from '../collections/groups.ts';
 import { countWhere, keepWhere } from '../collections/lists.ts';
 import { hasStarted, type ParsedAttempt } from '../formats/parsedAttempt.ts';

@@ -1,6 +1,6 @@
-import { formatDuration } from '../../format/duration.ts';
-import { formatCounted } from '../../format/format.ts';
-import { msToMicros } from '../../simulation/kernel/time.ts';
+import { formatDuration } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import { median } from '../collections/median.ts';
 import { LogParseError } from '../file/logParseError.ts';
 import type { ParsedAttempt } from '../formats/parsedAttempt.ts';

@@ -1,4 +1,4 @@
-import { formatCounted } from '../../format/format.ts';
+import { formatCounted } from '#common/format/format.ts';
 import { countWhere } from '../collections/lists.ts';
 import type { QueueLog } from './history/log.ts';
 

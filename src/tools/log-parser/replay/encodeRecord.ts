@@ -1,5 +1,5 @@
-import { EVIDENCE_SYMBOLS } from '../../simulation/log-evidence/errorGroup.ts';
-import type { NextRetry } from '../../simulation/log-evidence/nextRetry.ts';
+import { EVIDENCE_SYMBOLS } from '#engine/simulation/log-evidence/errorGroup.ts';
+import type { NextRetry } from '#engine/simulation/log-evidence/nextRetry.ts';
 import { hasKeptJobs } from './history/failedJobs.ts';
 import type { AttemptOutcome, QueueLog } from './history/log.ts';
 

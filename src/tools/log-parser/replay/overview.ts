@@ -1,8 +1,8 @@
-import { formatDuration, formatMs } from '../../format/duration.ts';
-import { formatCount, formatCounted, formatShare } from '../../format/format.ts';
-import { describeOutageEvidence } from '../../simulation/log-evidence/burstEvidence.ts';
-import type { ErrorGroup } from '../../simulation/log-evidence/errorGroup.ts';
-import type { LogFinding } from '../../simulation/log-evidence/finding.ts';
+import { formatDuration, formatMs } from '#common/format/duration.ts';
+import { formatCount, formatCounted, formatShare } from '#common/format/format.ts';
+import { describeOutageEvidence } from '#engine/simulation/log-evidence/burstEvidence.ts';
+import type { ErrorGroup } from '#engine/simulation/log-evidence/errorGroup.ts';
+import type { LogFinding } from '#engine/simulation/log-evidence/finding.ts';
 import { describeReport } from '../formats/importReport.ts';
 import type { ParsedLog } from '../readLog.ts';
 import { formatClockTime } from '../values/clock.ts';

@@ -1,7 +1,7 @@
-import type { Parameters } from '../../simulation/kernel/types.ts';
-import { DAY_MS, MAX_JOB_MS } from '../../simulation/scenarios/commands.ts';
-import type { Scenario, ScenarioEntry } from '../../simulation/scenarios/types.ts';
-import { clamp, maxOf } from '../../utils/math.ts';
+import { clamp, maxOf } from '#common/utils/math.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import { DAY_MS, MAX_JOB_MS } from '#engine/simulation/scenarios/commands.ts';
+import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import { median } from '../collections/median.ts';
 import { encodeRecord } from './encodeRecord.ts';
 import { hasKeptJobs } from './history/failedJobs.ts';

@@ -1,6 +1,6 @@
-import type { Json } from '../../simulation/kernel/types.ts';
-import { isJsonObject } from '../../simulation/scenarios/json.ts';
-import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import { isJsonObject } from '#engine/simulation/scenarios/json.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import type { EncodedRecord } from './encodeRecord.ts';
 
 export const ANONYMOUS_TITLE = 'Your queue';

@@ -1,4 +1,4 @@
-import { DAY_MS, HOUR_MS } from '../../simulation/scenarios/commands.ts';
+import { DAY_MS, HOUR_MS } from '#engine/simulation/scenarios/commands.ts';
 import type { QueueLog, RecordedAttempt, RecordedJob } from './history/log.ts';
 
 /** The limits of one run. */

@@ -1,4 +1,4 @@
-import type { LogFinding } from '../../simulation/log-evidence/finding.ts';
+import type { LogFinding } from '#engine/simulation/log-evidence/finding.ts';
 import { countWhere } from '../collections/lists.ts';
 import { median } from '../collections/median.ts';
 import type { ParsedAttempt, ParsedAttempts } from '../formats/parsedAttempt.ts';

@@ -1,9 +1,9 @@
-import { formatMs } from '../../format/duration.ts';
-import { formatCount, formatCounted } from '../../format/format.ts';
-import { describeFinding } from '../../simulation/log-evidence/describeFinding.ts';
-import type { LogFinding } from '../../simulation/log-evidence/finding.ts';
-import { sumBy } from '../../utils/math.ts';
-import { capitalize, formatList } from '../../utils/text.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatCount, formatCounted } from '#common/format/format.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { capitalize, formatList } from '#common/utils/text.ts';
+import { describeFinding } from '#engine/simulation/log-evidence/describeFinding.ts';
+import type { LogFinding } from '#engine/simulation/log-evidence/finding.ts';
 import { describeOmission, isOmission } from '../formats/omission.ts';
 import { shortenError } from '../values/errorMessages.ts';
 import { PAGE_IDS } from './knownErrors.ts';

@@ -1,5 +1,5 @@
-import type { LogFinding } from '../../simulation/log-evidence/finding.ts';
-import { sumBy } from '../../utils/math.ts';
+import { sumBy } from '#common/utils/math.ts';
+import type { LogFinding } from '#engine/simulation/log-evidence/finding.ts';
 import type { Omission } from '../formats/omission.ts';
 
 /* What a whole log shows. It is plain JSON, which `--json` prints, so its field names are released. */

@@ -1,4 +1,4 @@
-import { maxOf } from '../../utils/math.ts';
+import { maxOf } from '#common/utils/math.ts';
 import { countWhere } from '../collections/lists.ts';
 import { median } from '../collections/median.ts';
 import type { Occurrence } from './attachErrors.ts';

@@ -1,4 +1,4 @@
-import { MAX_ERROR_LENGTH } from '../../simulation/log-evidence/errorGroup.ts';
+import { MAX_ERROR_LENGTH } from '#engine/simulation/log-evidence/errorGroup.ts';
 
 /** The first line of an error, cut to a length that can be shown. Undefined if there is no text. */
 export function shortenError(error: string | undefined): string | undefined {

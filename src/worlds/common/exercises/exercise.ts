@@ -1,8 +1,8 @@
-import type { CheckFailure } from '../../../narration/entries.ts';
-import type { RecordedRun } from '../../../narration/runHistory.ts';
-import type { Json, ParamOverrides, WorldTypes } from '../../../simulation/kernel/types.ts';
-import type { FaultMix } from '../../../simulation/scenarios/faultMix.ts';
-import type { Scenario, ScenarioEntry } from '../../../simulation/scenarios/types.ts';
+import type { CheckFailure } from '#engine/narration/entries.ts';
+import type { RecordedRun } from '#engine/narration/runHistory.ts';
+import type { Json, ParamOverrides, WorldTypes } from '#engine/simulation/kernel/types.ts';
+import type { FaultMix } from '#engine/simulation/scenarios/faultMix.ts';
+import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import type { RuleCall } from './ruleCall.ts';
 
 /** One implementation of a rule, both as source text and as a callable function. */

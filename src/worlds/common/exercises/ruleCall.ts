@@ -1,5 +1,5 @@
-import type { CheckFailure } from '../../../narration/entries.ts';
-import type { Address, Json, Micros } from '../../../simulation/kernel/types.ts';
+import type { CheckFailure } from '#engine/narration/entries.ts';
+import type { Address, Json, Micros } from '#engine/simulation/kernel/types.ts';
 
 /** One question that a process asked a learner's rule, and the answer. */
 export type RuleCall<Question = Json, Answer = Json> = {

@@ -1,7 +1,7 @@
-import type { CheckFailure } from '../../../narration/entries.ts';
-import { formatEntryTime, getEntriesOfKind } from '../../../narration/entries.ts';
-import type { RecordedRun } from '../../../narration/runHistory.ts';
-import type { WorldWith } from '../../../simulation/kernel/types.ts';
+import type { CheckFailure } from '#engine/narration/entries.ts';
+import { formatEntryTime, getEntriesOfKind } from '#engine/narration/entries.ts';
+import type { RecordedRun } from '#engine/narration/runHistory.ts';
+import type { WorldWith } from '#engine/simulation/kernel/types.ts';
 
 type QueueWorld = WorldWith<{ kind: 'itemEnqueued' | 'effectApplied'; itemId: number }>;
 

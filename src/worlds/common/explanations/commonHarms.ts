@@ -1,8 +1,8 @@
-import { formatCounted } from '../../../format/format.ts';
-import { microsToMs } from '../../../simulation/kernel/time.ts';
-import type { Parameters } from '../../../simulation/kernel/types.ts';
-import { countedHarm, countedWere, durationHarm, type Harm, SEVERITY } from '../../../simulation/scenarios/harm.ts';
-import { sumBy } from '../../../utils/math.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import { countedHarm, countedWere, durationHarm, type Harm, SEVERITY } from '#engine/simulation/scenarios/harm.ts';
 
 /* The harms that several worlds have. `id` is the world's metric. */
 

@@ -1,12 +1,12 @@
-import { formatFactor } from '../../../format/inWords.ts';
-import { findDropFault, findProcessFault } from '../../../narration/activeFaults.ts';
-import { findArrival } from '../../../narration/impediments.ts';
-import { getStatedLossRate } from '../../../narration/lostContact.ts';
-import { findPendingSignal, findSignal } from '../../../narration/plannedStops.ts';
-import { cite, type ExplanationSentence, type RunHistory } from '../../../narration/runHistory.ts';
-import { findRecovery } from '../../../narration/timelineQueries.ts';
-import { timeLink } from '../../../narration/wording.ts';
-import type { Address, KernelEntry, TraceEntry } from '../../../simulation/kernel/types.ts';
+import { formatFactor } from '#common/format/inWords.ts';
+import { findDropFault, findProcessFault } from '#engine/narration/activeFaults.ts';
+import { findArrival } from '#engine/narration/impediments.ts';
+import { getStatedLossRate } from '#engine/narration/lostContact.ts';
+import { findPendingSignal, findSignal } from '#engine/narration/plannedStops.ts';
+import { cite, type ExplanationSentence, type RunHistory } from '#engine/narration/runHistory.ts';
+import { findRecovery } from '#engine/narration/timelineQueries.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import type { Address, KernelEntry, TraceEntry } from '#engine/simulation/kernel/types.ts';
 
 /* Finds the faults that were active during a part of a run. Periods are given as entry ids, inclusive. */
 

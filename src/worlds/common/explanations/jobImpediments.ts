@@ -1,11 +1,11 @@
-import { formatMs } from '../../../format/duration.ts';
-import { findArrival, findDelays } from '../../../narration/impediments.ts';
-import { joinSentences } from '../../../narration/lostContact.ts';
-import { getEntryMs } from '../../../narration/runEvents.ts';
-import { cite, type ExplanationSentence, type RunHistory } from '../../../narration/runHistory.ts';
-import { findRecovery } from '../../../narration/timelineQueries.ts';
-import { isKind } from '../../../simulation/kernel/trace.ts';
-import type { Address, EntryOf, KernelEntry, WorldTypes } from '../../../simulation/kernel/types.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { findArrival, findDelays } from '#engine/narration/impediments.ts';
+import { joinSentences } from '#engine/narration/lostContact.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { cite, type ExplanationSentence, type RunHistory } from '#engine/narration/runHistory.ts';
+import { findRecovery } from '#engine/narration/timelineQueries.ts';
+import { isKind } from '#engine/simulation/kernel/trace.ts';
+import type { Address, EntryOf, KernelEntry, WorldTypes } from '#engine/simulation/kernel/types.ts';
 import { explainDrop, explainSlowdown, formatPercent, NOW, type Sentences } from './faultExplanations.ts';
 
 /*

@@ -1,4 +1,5 @@
-import type { RunHistory } from '../../../narration/runHistory.ts';
+import { capitalize } from '#common/utils/text.ts';
+import type { RunHistory } from '#engine/narration/runHistory.ts';
 import {
   type Backlog,
   findLostMessageWait,
@@ -9,11 +10,10 @@ import {
   type Mechanism,
   type Wait,
   waitsFor,
-} from '../../../narration/waits.ts';
-import { formatProcesses } from '../../../narration/wording.ts';
-import { getProcesses } from '../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
-import { capitalize } from '../../../utils/text.ts';
+} from '#engine/narration/waits.ts';
+import { formatProcesses } from '#engine/narration/wording.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { JobsWorld } from '../model/world.ts';
 import { listUnfinishedIds } from '../picture/outcome.ts';
 

@@ -1,6 +1,6 @@
-import { cite, type RunHistory } from '../../../narration/runHistory.ts';
-import type { Reason } from '../../../narration/why.ts';
-import { timeLink } from '../../../narration/wording.ts';
+import { cite, type RunHistory } from '#engine/narration/runHistory.ts';
+import type { Reason } from '#engine/narration/why.ts';
+import { timeLink } from '#engine/narration/wording.ts';
 
 /** It explains no single entry, so it fits every world. */
 export type NoDuplicatesReason = Omit<Reason, 'entry'>;

@@ -1,10 +1,10 @@
-import { findProcessFault, getParametersAt } from '../../../narration/activeFaults.ts';
-import { findOnset, listChanges } from '../../../narration/onset.ts';
-import { getEntryMs } from '../../../narration/runEvents.ts';
-import type { RunHistory } from '../../../narration/runHistory.ts';
-import { createAddress } from '../../../simulation/kernel/addresses.ts';
-import type { Address, KernelEntry, TraceEntry, WorldTypes } from '../../../simulation/kernel/types.ts';
-import { sumBy } from '../../../utils/math.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { findProcessFault, getParametersAt } from '#engine/narration/activeFaults.ts';
+import { findOnset, listChanges } from '#engine/narration/onset.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import type { RunHistory } from '#engine/narration/runHistory.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Address, KernelEntry, TraceEntry, WorldTypes } from '#engine/simulation/kernel/types.ts';
 import { findSlowdown, NOW } from './faultExplanations.ts';
 
 /*

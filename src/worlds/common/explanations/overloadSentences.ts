@@ -1,9 +1,9 @@
-import { formatExactMs } from '../../../format/duration.ts';
-import { joinSentences } from '../../../narration/lostContact.ts';
-import { cite, type ExplanationSentence, type RunHistory } from '../../../narration/runHistory.ts';
-import { timeLink } from '../../../narration/wording.ts';
-import { parseAddress } from '../../../simulation/kernel/addresses.ts';
-import type { TraceEntry } from '../../../simulation/kernel/types.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import { joinSentences } from '#engine/narration/lostContact.ts';
+import { cite, type ExplanationSentence, type RunHistory } from '#engine/narration/runHistory.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
 import { explainSlowdown, formatPercent, NOW, type Sentences } from './faultExplanations.ts';
 import { describeFaults } from './jobImpediments.ts';
 import { getLoad, type Overload, type Pool } from './overload.ts';

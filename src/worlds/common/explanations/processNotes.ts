@@ -1,5 +1,5 @@
-import { describeTimer, type KindNotes, type Knowledge, type NoteContext } from '../../../narration/processNotes.ts';
-import { capitalize } from '../../../utils/text.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { describeTimer, type KindNotes, type Knowledge, type NoteContext } from '#engine/narration/processNotes.ts';
 import type { ProducerData, ProducerDisk } from '../model/producer.ts';
 import type { ResultStoreData } from '../model/resultStore.ts';
 

@@ -1,4 +1,4 @@
-import { choice, count, ms, perSecond } from '../../../simulation/scenarios/parameterBuilder.ts';
+import { choice, count, ms, perSecond } from '#engine/simulation/scenarios/parameterBuilder.ts';
 
 /** Parameters for job arrival and submission, shared by all worlds with a producer. */
 export const arrivalParameters = {

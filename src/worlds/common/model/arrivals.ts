@@ -1,6 +1,6 @@
-import { sample } from '../../../simulation/kernel/distributions.ts';
-import { MICROS_PER_SECOND } from '../../../simulation/kernel/time.ts';
-import type { Micros } from '../../../simulation/kernel/types.ts';
+import { sample } from '#engine/simulation/kernel/distributions.ts';
+import { MICROS_PER_SECOND } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 import type { ArrivalParams } from './arrivalParameters.ts';
 
 /**

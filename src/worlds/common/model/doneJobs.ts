@@ -1,7 +1,7 @@
-import { formatTimes } from '../../../format/inWords.ts';
-import { getDataOrDisk, getProcess } from '../../../simulation/kernel/processLookup.ts';
-import type { WorldView } from '../../../simulation/kernel/types.ts';
-import type { JobLocation, ListedJob } from '../../../simulation/metrics/jobLocations.ts';
+import { formatTimes } from '#common/format/inWords.ts';
+import { getDataOrDisk, getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { WorldView } from '#engine/simulation/kernel/types.ts';
+import type { JobLocation, ListedJob } from '#engine/simulation/metrics/jobLocations.ts';
 import { RESULT_STORE } from './addresses.ts';
 import type { JobsWorld } from './world.ts';
 

@@ -1,7 +1,7 @@
-import type { Checker } from '../../../simulation/invariants/checker.ts';
-import { getProcess } from '../../../simulation/kernel/processLookup.ts';
-import type { Micros } from '../../../simulation/kernel/types.ts';
-import { capitalize } from '../../../utils/text.ts';
+import { capitalize } from '#common/utils/text.ts';
+import type { Checker } from '#engine/simulation/invariants/checker.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 import { RESULT_STORE } from './addresses.ts';
 import type { JobsWorld } from './world.ts';
 

@@ -1,5 +1,5 @@
-import type { Env, Parameters } from '../../../simulation/kernel/types.ts';
-import type { MachineProcess } from '../../../simulation/machines/machineProcess.ts';
+import type { Env, Parameters } from '#engine/simulation/kernel/types.ts';
+import type { MachineProcess } from '#engine/simulation/machines/machineProcess.ts';
 import { producer } from './producer.machine.ts';
 import type { ProducerData, ProducerParams } from './producer.ts';
 

@@ -1,5 +1,5 @@
-import type { RuleHook } from '../../../simulation/machines/ruleHook.ts';
-import { isJsonObject, type JsonObject } from '../../../simulation/scenarios/json.ts';
+import type { RuleHook } from '#engine/simulation/machines/ruleHook.ts';
+import { isJsonObject, type JsonObject } from '#engine/simulation/scenarios/json.ts';
 
 /*
  * The hook `onResult(result, album)`, through which a learner's rule handles a worker's result. A question holds the

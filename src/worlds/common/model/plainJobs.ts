@@ -1,5 +1,5 @@
-import { off } from '../../../simulation/scenarios/parameterBuilder.ts';
-import type { Terms } from '../../../simulation/scenarios/types.ts';
+import { off } from '#engine/simulation/scenarios/parameterBuilder.ts';
+import type { Terms } from '#engine/simulation/scenarios/types.ts';
 
 /* The workshops' jobs are photos for an album. A replay of somebody's own service leaves that story out. */
 

@@ -1,9 +1,9 @@
-import { DEFAULT_DOWN_MS, DEFAULT_GAP_MS } from '../../../simulation/kernel/deploy.ts';
-import type { PoolCommand } from '../../../simulation/kernel/kernelCommand.ts';
-import type { WorldView } from '../../../simulation/kernel/types.ts';
-import { DAY_MS, HOUR_MS } from '../../../simulation/scenarios/commands.ts';
-import { ms } from '../../../simulation/scenarios/parameterBuilder.ts';
-import type { CommandDescription, FieldDescription, StageAction } from '../../../simulation/scenarios/types.ts';
+import { DEFAULT_DOWN_MS, DEFAULT_GAP_MS } from '#engine/simulation/kernel/deploy.ts';
+import type { PoolCommand } from '#engine/simulation/kernel/kernelCommand.ts';
+import type { WorldView } from '#engine/simulation/kernel/types.ts';
+import { DAY_MS, HOUR_MS } from '#engine/simulation/scenarios/commands.ts';
+import { ms } from '#engine/simulation/scenarios/parameterBuilder.ts';
+import type { CommandDescription, FieldDescription, StageAction } from '#engine/simulation/scenarios/types.ts';
 
 export const gracePeriodParameter = ms(
   'Grace period',

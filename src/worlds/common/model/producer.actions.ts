@@ -1,7 +1,7 @@
-import { parseAddress } from '../../../simulation/kernel/addresses.ts';
-import { msToMicros } from '../../../simulation/kernel/time.ts';
-import type { Micros } from '../../../simulation/kernel/types.ts';
-import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../simulation/machines/typedMachine.ts';
+import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { BaseEvent, EffectOf, EventOf, ResultOf } from '#engine/simulation/machines/typedMachine.ts';
 import { BROKER } from './addresses.ts';
 import { interArrivalMicros } from './arrivals.ts';
 import {

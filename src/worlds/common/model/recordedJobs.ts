@@ -1,8 +1,8 @@
-import { msToMicros } from '../../../simulation/kernel/time.ts';
-import type { Env, Micros } from '../../../simulation/kernel/types.ts';
-import { parseEvidence, type RetryEvidence } from '../../../simulation/log-evidence/errorGroup.ts';
-import { isRetryPending, type NextRetry } from '../../../simulation/log-evidence/nextRetry.ts';
-import { fitPoisonModel } from '../../../simulation/log-evidence/poisonModel.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Env, Micros } from '#engine/simulation/kernel/types.ts';
+import { parseEvidence, type RetryEvidence } from '#engine/simulation/log-evidence/errorGroup.ts';
+import { isRetryPending, type NextRetry } from '#engine/simulation/log-evidence/nextRetry.ts';
+import { fitPoisonModel } from '#engine/simulation/log-evidence/poisonModel.ts';
 
 /*
  * Jobs imported from the log of a real queue. Each job carries its own recorded outcomes, so no process needs the whole

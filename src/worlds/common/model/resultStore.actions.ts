@@ -1,5 +1,5 @@
-import { askLearnerRule } from '../../../simulation/machines/ruleHook.ts';
-import type { EffectOf, EventOf, ResultOf } from '../../../simulation/machines/typedMachine.ts';
+import { askLearnerRule } from '#engine/simulation/machines/ruleHook.ts';
+import type { EffectOf, EventOf, ResultOf } from '#engine/simulation/machines/typedMachine.ts';
 import type { ResultStoreFact } from './messages.ts';
 import { getDeliveryId, ON_RESULT } from './onResult.ts';
 import { EMPTY_RESULT_STORE, type LedgerRow, type ResultStoreData, type ResultStoreSpec } from './resultStore.ts';

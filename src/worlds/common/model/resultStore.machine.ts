@@ -1,6 +1,6 @@
 import { setup } from 'xstate';
-import { machineProcess } from '../../../simulation/machines/machineProcess.ts';
-import { type ConfigOf, typedMachine } from '../../../simulation/machines/typedMachine.ts';
+import { machineProcess } from '#engine/simulation/machines/machineProcess.ts';
+import { type ConfigOf, typedMachine } from '#engine/simulation/machines/typedMachine.ts';
 import * as actions from './resultStore.actions.ts';
 import { EMPTY_RESULT_STORE, type ResultStoreData, type ResultStoreSpec } from './resultStore.ts';
 

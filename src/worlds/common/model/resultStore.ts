@@ -1,5 +1,5 @@
-import { emptyMap, type PersistentMap } from '../../../simulation/kernel/persistentMap.ts';
-import type { Address, Micros } from '../../../simulation/kernel/types.ts';
+import { emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import type { ResultStoreFact, StoreReply, StoreRequest } from './messages.ts';
 
 export type ResultStoreSpec = {

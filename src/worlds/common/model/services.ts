@@ -1,4 +1,4 @@
-import type { Service } from '../../../simulation/scenarios/types.ts';
+import type { Service } from '#engine/simulation/scenarios/types.ts';
 
 export const toServiceChoices = <Id extends string>(services: Record<Id, Service>) =>
   Object.fromEntries([

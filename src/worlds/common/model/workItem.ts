@@ -1,5 +1,5 @@
-import { sample } from '../../../simulation/kernel/distributions.ts';
-import type { Env, Micros } from '../../../simulation/kernel/types.ts';
+import { sample } from '#engine/simulation/kernel/distributions.ts';
+import type { Env, Micros } from '#engine/simulation/kernel/types.ts';
 import type { RecordedOutcomes } from './recordedJobs.ts';
 
 /** A piece of work with a number that never changes. (`IWorkItem` in the workshop's C# series.) */

@@ -1,4 +1,4 @@
-import type { WorldWith } from '../../../simulation/kernel/types.ts';
+import type { WorldWith } from '#engine/simulation/kernel/types.ts';
 import type { ItemRefusedFact, ProducerFact, ResultStoreFact } from './messages.ts';
 import type { ProducerSpec } from './producer.ts';
 import type { ResultStoreSpec } from './resultStore.ts';

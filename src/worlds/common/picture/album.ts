@@ -1,9 +1,9 @@
-import { formatCounted } from '../../../format/format.ts';
-import type { PileProps } from '../../../scene/shapes/pile.ts';
-import type { ShelfProps } from '../../../scene/shapes/shelf.ts';
-import type { TallyProps } from '../../../scene/shapes/tally.ts';
-import { getDataOrDisk, getProcess } from '../../../simulation/kernel/processLookup.ts';
-import type { WorldView } from '../../../simulation/kernel/types.ts';
+import { formatCounted } from '#common/format/format.ts';
+import type { PileProps } from '#engine/scene/shapes/pile.ts';
+import type { ShelfProps } from '#engine/scene/shapes/shelf.ts';
+import type { TallyProps } from '#engine/scene/shapes/tally.ts';
+import { getDataOrDisk, getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { WorldView } from '#engine/simulation/kernel/types.ts';
 import { RESULT_STORE } from '../model/addresses.ts';
 import { EMPTY_RESULT_STORE } from '../model/resultStore.ts';
 import type { JobsWorld } from '../model/world.ts';

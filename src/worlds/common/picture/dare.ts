@@ -1,5 +1,6 @@
-import { areConnected } from '../../../simulation/kernel/network.ts';
-import { msToMicros } from '../../../simulation/kernel/time.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { areConnected } from '#engine/simulation/kernel/network.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type {
   Address,
   EntryKind,
@@ -9,8 +10,7 @@ import type {
   TraceEntry,
   WorldTypes,
   WorldView,
-} from '../../../simulation/kernel/types.ts';
-import { sumBy } from '../../../utils/math.ts';
+} from '#engine/simulation/kernel/types.ts';
 
 /* A dare judges what happened in the run, and never which control caused it. */
 

@@ -1,5 +1,5 @@
-import { getItemHue } from '../../../scene/parts/hue.ts';
-import type { LegendEntry } from '../../../scene/scene.ts';
+import { getItemHue } from '#engine/scene/parts/hue.ts';
+import type { LegendEntry } from '#engine/scene/scene.ts';
 
 /** In a tight layout, a job travels as a dot in its own hue. */
 export const getJobDotEntry = (noun: string): LegendEntry => ({

@@ -1,7 +1,7 @@
-import type { Loss, Span, SpanDescription, TrackedEnding } from '../../../scene/jobTrace.ts';
-import type { JobTracer } from '../../../scene/jobTracer.ts';
-import type { Address, KernelEntry, TraceEntry } from '../../../simulation/kernel/types.ts';
-import { capitalize } from '../../../utils/text.ts';
+import { capitalize } from '#common/utils/text.ts';
+import type { Loss, Span, SpanDescription, TrackedEnding } from '#engine/scene/jobTrace.ts';
+import type { JobTracer } from '#engine/scene/jobTracer.ts';
+import type { Address, KernelEntry, TraceEntry } from '#engine/simulation/kernel/types.ts';
 import { RESULT_STORE } from '../model/addresses.ts';
 
 export const waitSpan = (label: string): SpanDescription => ({ kind: 'wait', label, tone: 'waiting' });

@@ -1,7 +1,7 @@
-import { getItemHue } from '../../../scene/parts/hue.ts';
-import type { LaneStatus } from '../../../scene/spaceTime/laneWorld.ts';
-import { formatAddress, parseAddress } from '../../../simulation/kernel/addresses.ts';
-import type { Address, WorldView } from '../../../simulation/kernel/types.ts';
+import { getItemHue } from '#engine/scene/parts/hue.ts';
+import type { LaneStatus } from '#engine/scene/spaceTime/laneWorld.ts';
+import { formatAddress, parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Address, WorldView } from '#engine/simulation/kernel/types.ts';
 import { getStoreName } from '../model/plainJobs.ts';
 
 /** Display names by process kind, matching the labels in the scene. */

@@ -1,5 +1,5 @@
-import type { ChunkedVector } from '../../../simulation/kernel/chunkedVector.ts';
-import type { EntryKind, EntryOf, TraceEntry, WorldTypes } from '../../../simulation/kernel/types.ts';
+import type { ChunkedVector } from '#engine/simulation/kernel/chunkedVector.ts';
+import type { EntryKind, EntryOf, TraceEntry, WorldTypes } from '#engine/simulation/kernel/types.ts';
 import type { PlaygroundMoment } from './playgroundMoment.ts';
 
 /* A leftover is a case of harm after a change, to work that was already under way at the change. */

@@ -1,9 +1,9 @@
-import { formatMs } from '../../../format/duration.ts';
-import { formatCount, formatCounted } from '../../../format/format.ts';
-import type { WhySubject } from '../../../narration/why.ts';
-import { getProcesses } from '../../../simulation/kernel/processLookup.ts';
-import { microsToMs } from '../../../simulation/kernel/time.ts';
-import type { Micros, TraceEntry, WorldTypes, WorldView } from '../../../simulation/kernel/types.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatCount, formatCounted } from '#common/format/format.ts';
+import type { WhySubject } from '#engine/narration/why.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import type { Micros, TraceEntry, WorldTypes, WorldView } from '#engine/simulation/kernel/types.ts';
 import type { ProducerData } from '../model/producer.ts';
 import type { LeftoverCounter } from './leftovers.ts';
 import type { PlaygroundMoment } from './playgroundMoment.ts';

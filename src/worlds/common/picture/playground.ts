@@ -1,7 +1,7 @@
-import type { HarmRules } from '../../../failures/harmRules.ts';
-import type { WhySubject } from '../../../narration/why.ts';
-import type { Address, ProcessKind, TraceEntry, WorldTypes, WorldView } from '../../../simulation/kernel/types.ts';
-import type { JobLocation } from '../../../simulation/metrics/jobLocations.ts';
+import type { HarmRules } from '#engine/failures/harmRules.ts';
+import type { WhySubject } from '#engine/narration/why.ts';
+import type { Address, ProcessKind, TraceEntry, WorldTypes, WorldView } from '#engine/simulation/kernel/types.ts';
+import type { JobLocation } from '#engine/simulation/metrics/jobLocations.ts';
 import type { Outcome } from './outcome.ts';
 import type { PlaygroundMoment } from './playgroundMoment.ts';
 import type { Setup } from './setup.ts';

@@ -1,7 +1,7 @@
-import { formatCounted } from '../../../format/format.ts';
-import type { WhySubject } from '../../../narration/why.ts';
-import { findBlockingRule } from '../../../simulation/kernel/network.ts';
-import { getProcesses } from '../../../simulation/kernel/processLookup.ts';
+import { formatCounted } from '#common/format/format.ts';
+import type { WhySubject } from '#engine/narration/why.ts';
+import { findBlockingRule } from '#engine/simulation/kernel/network.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
 import type {
   Address,
   EntryKind,
@@ -9,7 +9,7 @@ import type {
   ProcessKind,
   TraceEntry,
   WorldTypes,
-} from '../../../simulation/kernel/types.ts';
+} from '#engine/simulation/kernel/types.ts';
 import type { ProducerData } from '../model/producer.ts';
 import { listUnfinishedIds, type Outcome } from './outcome.ts';
 import type { PlaygroundAlarm, PlaygroundMoment } from './playground.ts';

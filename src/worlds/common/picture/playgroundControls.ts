@@ -1,7 +1,7 @@
-import { formatExactMs } from '../../../format/duration.ts';
-import type { CommandOf, WorldTypes, WorldView } from '../../../simulation/kernel/types.ts';
-import { type PlaygroundSlider, parameterSlider, type SliderState } from '../../../simulation/scenarios/sliders.ts';
-import type { StageAction } from '../../../simulation/scenarios/types.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import type { CommandOf, WorldTypes, WorldView } from '#engine/simulation/kernel/types.ts';
+import { type PlaygroundSlider, parameterSlider, type SliderState } from '#engine/simulation/scenarios/sliders.ts';
+import type { StageAction } from '#engine/simulation/scenarios/types.ts';
 import type { PlaygroundButton } from './setup.ts';
 
 /* The controls that several worlds' playgrounds share. */

@@ -1,4 +1,4 @@
-import type { WorldTypes, WorldView } from '../../../simulation/kernel/types.ts';
+import type { WorldTypes, WorldView } from '#engine/simulation/kernel/types.ts';
 
 /** The run at the playhead. */
 export type PlaygroundMoment<W extends WorldTypes = WorldTypes> = {

@@ -1,7 +1,7 @@
-import { formatExactMs } from '../../../format/duration.ts';
-import { formatCounted } from '../../../format/format.ts';
-import type { Notice } from '../../../scene/scene.ts';
-import type { SceneContext } from '../../../scene/sceneDescription.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import type { Notice } from '#engine/scene/scene.ts';
+import type { SceneContext } from '#engine/scene/sceneDescription.ts';
 import { formatRate } from './playgroundControls.ts';
 import { getAddressesOfKind } from './sceneHelpers.ts';
 

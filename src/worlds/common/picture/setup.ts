@@ -1,8 +1,8 @@
-import type { Command, ParamName, WorldTypes, WorldView } from '../../../simulation/kernel/types.ts';
-import type { FixRow } from '../../../simulation/scenarios/fixRows.ts';
-import type { PlaygroundId } from '../../../simulation/scenarios/playgroundPreset.ts';
-import type { PlaygroundSlider } from '../../../simulation/scenarios/sliders.ts';
-import type { StageAction } from '../../../simulation/scenarios/types.ts';
+import type { Command, ParamName, WorldTypes, WorldView } from '#engine/simulation/kernel/types.ts';
+import type { FixRow } from '#engine/simulation/scenarios/fixRows.ts';
+import type { PlaygroundId } from '#engine/simulation/scenarios/playgroundPreset.ts';
+import type { PlaygroundSlider } from '#engine/simulation/scenarios/sliders.ts';
+import type { StageAction } from '#engine/simulation/scenarios/types.ts';
 import type { Dare } from './dare.ts';
 import type { Outcome } from './outcome.ts';
 

@@ -1,5 +1,5 @@
-import type { TraceEntry } from '../../../simulation/kernel/types.ts';
-import type { CallOutcome, ProgramExit } from '../../../simulation/programs/protocol.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { CallOutcome, ProgramExit } from '#engine/simulation/programs/protocol.ts';
 
 /** `uncaught` names a call's error that ended the program. Without it, the program returned, exited or threw its own. */
 type Exit = Pick<TraceEntry, 'id' | 'address'> & { readonly uncaught: string | undefined };

@@ -1,5 +1,5 @@
-import { formatRunningSeconds } from '../../../format/clock.ts';
-import type { Micros } from '../../../simulation/kernel/types.ts';
+import { formatRunningSeconds } from '#common/format/clock.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 
 /* A failure is shown at the moment at which a limit is crossed. Without these figures, each would read as a near miss. */
 

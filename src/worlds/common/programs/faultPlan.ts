@@ -1,4 +1,4 @@
-import type { Json, Micros } from '../../../simulation/kernel/types.ts';
+import type { Json, Micros } from '#engine/simulation/kernel/types.ts';
 
 /** One run of a search, as plain data. It has no message ids or absolute times, so it can be played against any code. */
 export type FaultPlan<Move = Json> = {

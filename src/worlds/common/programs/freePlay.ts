@@ -1,4 +1,4 @@
-import type { WorldTypes } from '../../../simulation/kernel/types.ts';
+import type { WorldTypes } from '#engine/simulation/kernel/types.ts';
 import { FREE_PLAY_ID, type Level } from './program.ts';
 
 /** It has the last level's solution. `untilMs` must leave the last job its whole time limit. */

@@ -1,5 +1,5 @@
-import type { RecordedRun } from '../../../narration/runHistory.ts';
-import type { EntryKind, EntryOf, WorldTypes } from '../../../simulation/kernel/types.ts';
+import type { RecordedRun } from '#engine/narration/runHistory.ts';
+import type { EntryKind, EntryOf, WorldTypes } from '#engine/simulation/kernel/types.ts';
 
 export const listEntries = <W extends WorldTypes, K extends EntryKind<W>>({ entries }: RecordedRun<W>, kind: K) =>
   entries.filter((entry) => entry.kind === kind) as readonly unknown[] as readonly EntryOf<W, K>[];

@@ -1,5 +1,5 @@
-import { getDefaultParameters } from '../../../simulation/scenarios/parameters.ts';
-import type { Scenario, World } from '../../../simulation/scenarios/types.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
 import type { Level, Program } from './program.ts';
 
 /** One of a level's runs, without code or tape. */

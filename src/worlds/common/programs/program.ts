@@ -1,4 +1,4 @@
-import type { RecordedRun } from '../../../narration/runHistory.ts';
+import type { RecordedRun } from '#engine/narration/runHistory.ts';
 import type {
   Address,
   CommandOf,
@@ -9,15 +9,15 @@ import type {
   TraceEntry,
   WorldTypes,
   WorldView,
-} from '../../../simulation/kernel/types.ts';
+} from '#engine/simulation/kernel/types.ts';
 import {
   type Notice,
   type PendingCall,
   type ProgramWarning,
   RESTART_MICROS,
-} from '../../../simulation/programs/protocol.ts';
-import { getCommands } from '../../../simulation/scenarios/commands.ts';
-import type { Checked, ScenarioEntry, World } from '../../../simulation/scenarios/types.ts';
+} from '#engine/simulation/programs/protocol.ts';
+import { getCommands } from '#engine/simulation/scenarios/commands.ts';
+import type { Checked, ScenarioEntry, World } from '#engine/simulation/scenarios/types.ts';
 import type { Answers } from './edits.ts';
 import type { FaultPlan, FaultStep } from './faultPlan.ts';
 

@@ -1,5 +1,5 @@
-import type { Json } from '../../../simulation/kernel/types.ts';
-import { type PendingCall, ProgramError } from '../../../simulation/programs/protocol.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import { type PendingCall, ProgramError } from '#engine/simulation/programs/protocol.ts';
 
 /* What the drivers of learners' programs share. */
 

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import type { ProgramOutput } from '../../../simulation/programs/protocol.ts';
-import type { Checked } from '../../../simulation/scenarios/types.ts';
-import { accept, describeValue, formatAlternatives, refuse } from '../../../simulation/scenarios/validation.ts';
-import { isObject } from '../../../utils/values.ts';
+import { isObject } from '#common/utils/values.ts';
+import type { ProgramOutput } from '#engine/simulation/programs/protocol.ts';
+import type { Checked } from '#engine/simulation/scenarios/types.ts';
+import { accept, describeValue, formatAlternatives, refuse } from '#engine/simulation/scenarios/validation.ts';
 import { getCallNames, type Program } from './program.ts';
 
 export const COMMON_CALLS = ['sleep', 'log', 'cancel'];

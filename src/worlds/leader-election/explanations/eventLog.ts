@@ -1,9 +1,9 @@
-import { formatExactMs } from '../../../format/duration.ts';
-import { createKernelEntryFormatter, createSentence, type DroppedMessage } from '../../../narration/kernelSentences.ts';
-import type { DropReason } from '../../../simulation/kernel/trace.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
-import { withDisplayNames } from '../../../simulation/scenarios/names.ts';
-import type { Sentence } from '../../../simulation/scenarios/types.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import { createKernelEntryFormatter, createSentence, type DroppedMessage } from '#engine/narration/kernelSentences.ts';
+import type { DropReason } from '#engine/simulation/kernel/trace.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import type { Sentence } from '#engine/simulation/scenarios/types.ts';
 import { leaderElectionParameters } from '../model/parameters.ts';
 import { processes } from '../model/processes.ts';
 import type { ElectionMessage } from '../model/protocol/messages.ts';

@@ -1,8 +1,8 @@
-import { SECOND_MS } from '../../../failures/formulas.ts';
-import type { HarmRules } from '../../../failures/harmRules.ts';
-import { formatCounted } from '../../../format/format.ts';
-import { countedHarm, durationHarm, SEVERITY } from '../../../simulation/scenarios/harm.ts';
-import { backlog, duplicates, leaderChanges, leaderlessTime, lostJobs } from '../../shared/explanations/commonHarms.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { SECOND_MS } from '#engine/failures/formulas.ts';
+import type { HarmRules } from '#engine/failures/harmRules.ts';
+import { countedHarm, durationHarm, SEVERITY } from '#engine/simulation/scenarios/harm.ts';
+import { backlog, duplicates, leaderChanges, leaderlessTime, lostJobs } from '../../common/explanations/commonHarms.ts';
 import type { LeaderElectionMetricId } from '../model/metrics/index.ts';
 import type { Params } from '../model/parameters.ts';
 import type { LeaderElection } from '../model/types.ts';

@@ -1,6 +1,6 @@
-import type { StepContext, StepRules } from '../../../narration/stepRules.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
-import { SHARED_BOOKKEEPING_FIELDS, SHARED_COUNTERS } from '../../shared/explanations/steps.ts';
+import type { StepContext, StepRules } from '#engine/narration/stepRules.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { SHARED_BOOKKEEPING_FIELDS, SHARED_COUNTERS } from '../../common/explanations/steps.ts';
 import { isJudgedByService } from '../model/protocol/timing.ts';
 import type { LeaderElection } from '../model/types.ts';
 

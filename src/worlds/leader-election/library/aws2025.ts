@@ -1,4 +1,4 @@
-import { formatMsInWords } from '../../../format/duration.ts';
+import { formatMsInWords } from '#common/format/duration.ts';
 import { leaderElectionScenario } from './define.ts';
 
 const pauseAtMs = 4_600;

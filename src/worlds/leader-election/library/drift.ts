@@ -1,6 +1,6 @@
-import { formatMsInWords } from '../../../format/duration.ts';
-import { inWords } from '../../../format/inWords.ts';
-import type { ScenarioEntry } from '../../../simulation/scenarios/types.ts';
+import { formatMsInWords } from '#common/format/duration.ts';
+import { inWords } from '#common/format/inWords.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import type { LeaderElection } from '../model/types.ts';
 import { type ElectionPreset, leaderElectionScenario } from './define.ts';
 

@@ -1,5 +1,5 @@
-import { formatMsInWords } from '../../../format/duration.ts';
-import { onCall } from '../../../simulation/scenarios/onCall.ts';
+import { formatMsInWords } from '#common/format/duration.ts';
+import { onCall } from '#engine/simulation/scenarios/onCall.ts';
 import { cutOff, leaderElectionScenario } from './define.ts';
 
 const cutAtMs = 10_000;

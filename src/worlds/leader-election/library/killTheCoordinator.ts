@@ -1,4 +1,4 @@
-import { getFirstCommandMs } from '../../../simulation/scenarios/scenario.ts';
+import { getFirstCommandMs } from '#engine/simulation/scenarios/scenario.ts';
 import { crashLeader, FIRST_TOKEN, leaderElectionScenario, SECOND_TOKEN } from './define.ts';
 
 /** Tests check the right answer for a range of crash times. */

@@ -1,4 +1,4 @@
-import { formatMsInWords } from '../../../format/duration.ts';
+import { formatMsInWords } from '#common/format/duration.ts';
 import { crashLeader, leaderElectionScenario } from './define.ts';
 
 const restartAtMs = 15_000;

@@ -1,4 +1,4 @@
-import type { ScenarioEntry } from '../../../simulation/scenarios/types.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import type { Params } from '../model/parameters.ts';
 import type { LeaderElection } from '../model/types.ts';
 import { type ElectionPreset, FIRST_TOKEN, leaderElectionScenario, SECOND_TOKEN } from './define.ts';

@@ -1,4 +1,4 @@
-import { playgroundScenario } from '../../../simulation/scenarios/preset.ts';
+import { playgroundScenario } from '#engine/simulation/scenarios/preset.ts';
 import type { LeaderElection } from '../model/types.ts';
 
 const leases = playgroundScenario<LeaderElection>('leader-election', 'sandbox-leader', {

@@ -1,4 +1,4 @@
-import type { CommandDescription, FieldDescription } from '../../../simulation/scenarios/types.ts';
+import type { CommandDescription, FieldDescription } from '#engine/simulation/scenarios/types.ts';
 
 const coordinator: FieldDescription = {
   name: 'target',

@@ -1,4 +1,4 @@
-import { DAY_MS, HOUR_MS, MAX_JOB_MS } from '../../../simulation/scenarios/commands.ts';
+import { DAY_MS, HOUR_MS, MAX_JOB_MS } from '#engine/simulation/scenarios/commands.ts';
 import {
   choice,
   count,
@@ -9,10 +9,10 @@ import {
   on,
   type ParamsOf,
   probability,
-} from '../../../simulation/scenarios/parameterBuilder.ts';
-import type { ParameterDescription } from '../../../simulation/scenarios/types.ts';
-import { arrivalParameters } from '../../shared/model/arrivalParameters.ts';
-import { plainJobsParameter } from '../../shared/model/plainJobs.ts';
+} from '#engine/simulation/scenarios/parameterBuilder.ts';
+import type { ParameterDescription } from '#engine/simulation/scenarios/types.ts';
+import { arrivalParameters } from '../../common/model/arrivalParameters.ts';
+import { plainJobsParameter } from '../../common/model/plainJobs.ts';
 
 const MAX_LEASE_MS = 600_000;
 

@@ -1,7 +1,7 @@
-import { createAddress } from '../../../simulation/kernel/addresses.ts';
-import { getProcesses } from '../../../simulation/kernel/processLookup.ts';
-import type { CommandOf, CommandOutcome } from '../../../simulation/kernel/types.ts';
-import type { SubmitCommand } from '../../shared/model/messages.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { CommandOf, CommandOutcome } from '#engine/simulation/kernel/types.ts';
+import type { SubmitCommand } from '../../common/model/messages.ts';
 import type { CoordinatorCommand } from './protocol/messages.ts';
 import { resolveLeaderElectionRole } from './roles.ts';
 import type { LeaderElection, View } from './types.ts';

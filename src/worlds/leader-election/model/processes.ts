@@ -1,6 +1,6 @@
-import type { ProcessDescription } from '../../../simulation/scenarios/types.ts';
-import { getStoreName } from '../../shared/model/plainJobs.ts';
-import { resultStore } from '../../shared/model/resultStore.machine.ts';
+import type { ProcessDescription } from '#engine/simulation/scenarios/types.ts';
+import { getStoreName } from '../../common/model/plainJobs.ts';
+import { resultStore } from '../../common/model/resultStore.machine.ts';
 import {
   assignedWorker,
   getCoordinatorProcess,

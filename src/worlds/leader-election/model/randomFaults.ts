@@ -1,8 +1,8 @@
-import { createAddress } from '../../../simulation/kernel/addresses.ts';
-import { draw } from '../../../simulation/kernel/random.ts';
-import type { CommandOf } from '../../../simulation/kernel/types.ts';
-import { faultTimes } from '../../../simulation/scenarios/faultTimes.ts';
-import type { ScenarioEntry } from '../../../simulation/scenarios/types.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import { draw } from '#engine/simulation/kernel/random.ts';
+import type { CommandOf } from '#engine/simulation/kernel/types.ts';
+import { faultTimes } from '#engine/simulation/scenarios/faultTimes.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import type { Params } from './parameters.ts';
 import { getCoordinators, hasLockService, LOCK_SERVICE, STORAGE } from './protocol/index.ts';
 import type { LeaderElection } from './types.ts';

@@ -1,4 +1,4 @@
-import type { Address, ProcessOf } from '../../../simulation/kernel/types.ts';
+import type { Address, ProcessOf } from '#engine/simulation/kernel/types.ts';
 import type { LeaderElection, View } from './types.ts';
 
 /** The roles that a command can name as its target. */

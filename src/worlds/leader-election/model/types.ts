@@ -1,7 +1,7 @@
-import type { JobLostFact, RunHistory } from '../../../narration/runHistory.ts';
-import type { DefineWorld, EntryKind, EntryOf, WorldView } from '../../../simulation/kernel/types.ts';
-import type { ProducerSpec } from '../../shared/model/producer.ts';
-import type { ResultStoreSpec } from '../../shared/model/resultStore.ts';
+import type { JobLostFact, RunHistory } from '#engine/narration/runHistory.ts';
+import type { DefineWorld, EntryKind, EntryOf, WorldView } from '#engine/simulation/kernel/types.ts';
+import type { ProducerSpec } from '../../common/model/producer.ts';
+import type { ResultStoreSpec } from '../../common/model/resultStore.ts';
 import type { Params } from './parameters.ts';
 import type { ElectionFact } from './protocol/facts.ts';
 import type { ElectionCommand, ElectionMessage } from './protocol/messages.ts';

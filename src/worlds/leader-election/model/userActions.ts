@@ -1,8 +1,8 @@
-import { getProcesses } from '../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
-import { cutOffRange, getCutOffOrder } from '../../../simulation/scenarios/cutOffOrder.ts';
-import { messageLossSlider } from '../../../simulation/scenarios/parameterActions.ts';
-import type { StageAction } from '../../../simulation/scenarios/types.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { cutOffRange, getCutOffOrder } from '#engine/simulation/scenarios/cutOffOrder.ts';
+import { messageLossSlider } from '#engine/simulation/scenarios/parameterActions.ts';
+import type { StageAction } from '#engine/simulation/scenarios/types.ts';
 import type { Params } from './parameters.ts';
 import { getLeaseTiming } from './protocol/index.ts';
 import { resolveLeaderElectionRole } from './roles.ts';

@@ -1,6 +1,6 @@
-import type { WorldView } from '../../../simulation/kernel/types.ts';
-import { listPairs } from '../../../simulation/scenarios/cutPartition.ts';
-import { getAddressesOfKind } from '../../shared/picture/sceneHelpers.ts';
+import type { WorldView } from '#engine/simulation/kernel/types.ts';
+import { listPairs } from '#engine/simulation/scenarios/cutPartition.ts';
+import { getAddressesOfKind } from '../../common/picture/sceneHelpers.ts';
 import { hasLockService, LOCK_SERVICE, STORAGE } from '../model/protocol/addresses.ts';
 import type { LeaderElection } from '../model/types.ts';
 

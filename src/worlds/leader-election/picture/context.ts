@@ -1,8 +1,8 @@
-import type { Audience, SceneContext } from '../../../scene/sceneDescription.ts';
-import { parseAddress } from '../../../simulation/kernel/addresses.ts';
-import { getDataOrDisk, getProcess } from '../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
-import { findProgramId } from '../../../simulation/programs/protocol.ts';
+import type { Audience, SceneContext } from '#engine/scene/sceneDescription.ts';
+import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import { getDataOrDisk, getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { findProgramId } from '#engine/simulation/programs/protocol.ts';
 import { STORAGE } from '../model/protocol/addresses.ts';
 import { ACCEPT } from '../model/protocol/rules.ts';
 import type { LeaderElection, View } from '../model/types.ts';

@@ -1,10 +1,10 @@
-import { place } from '../../../scene/arranging.ts';
-import { type PartitionGroup, withDividers } from '../../../scene/partitionGroups.ts';
-import { type Box, centredBox, getCentre, intersection, union } from '../../../scene/parts/box.ts';
-import type { Placement } from '../../../scene/sceneDescription.ts';
-import { FULL_LABEL_HEIGHT, LABEL_LINE } from '../../../scene/shapes/coordinator.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
-import { clamp } from '../../../utils/math.ts';
+import { clamp } from '#common/utils/math.ts';
+import { place } from '#engine/scene/arranging.ts';
+import { type PartitionGroup, withDividers } from '#engine/scene/partitionGroups.ts';
+import { type Box, centredBox, getCentre, intersection, union } from '#engine/scene/parts/box.ts';
+import type { Placement } from '#engine/scene/sceneDescription.ts';
+import { FULL_LABEL_HEIGHT, LABEL_LINE } from '#engine/scene/shapes/coordinator.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 
 /*
  * Three floors, on every screen and for every strategy: what decides who leads (the lock service, or the links between

@@ -1,6 +1,6 @@
-import type { JobTracer, JobTracing } from '../../../scene/jobTracer.ts';
-import type { Address, TraceEntry } from '../../../simulation/kernel/types.ts';
-import { BROKER } from '../../shared/model/addresses.ts';
+import type { JobTracer, JobTracing } from '#engine/scene/jobTracer.ts';
+import type { Address, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { BROKER } from '../../common/model/addresses.ts';
 import {
   beginAttempt,
   beginSave,
@@ -10,7 +10,7 @@ import {
   traceDrop,
   traceSharedFact,
   waitSpan,
-} from '../../shared/picture/jobSpans.ts';
+} from '../../common/picture/jobSpans.ts';
 import { type LeaderElectionTotals, leaderElectionTotals } from '../model/metrics/totals.ts';
 import type { Entry, LeaderElection } from '../model/types.ts';
 

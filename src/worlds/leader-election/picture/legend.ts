@@ -1,6 +1,6 @@
-import { getStrokeColour } from '../../../scene/painter.ts';
-import { getTermHue } from '../../../scene/parts/hue.ts';
-import type { LegendEntry } from '../../../scene/scene.ts';
+import { getStrokeColour } from '#engine/scene/painter.ts';
+import { getTermHue } from '#engine/scene/parts/hue.ts';
+import type { LegendEntry } from '#engine/scene/scene.ts';
 import { hasLockService } from '../model/protocol/addresses.ts';
 import { MAY_STILL_ACT } from '../model/protocol/rules.ts';
 import { isJudgedByService } from '../model/protocol/timing.ts';

@@ -1,9 +1,9 @@
-import { sCurve } from '../../../scene/edges.ts';
-import { type Box, getCentre, type Point } from '../../../scene/parts/box.ts';
-import type { Curve, MessageRoute, Placement } from '../../../scene/sceneDescription.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
-import { clamp } from '../../../utils/math.ts';
-import { BROKER, RESULT_STORE } from '../../shared/model/addresses.ts';
+import { clamp } from '#common/utils/math.ts';
+import { sCurve } from '#engine/scene/edges.ts';
+import { type Box, getCentre, type Point } from '#engine/scene/parts/box.ts';
+import type { Curve, MessageRoute, Placement } from '#engine/scene/sceneDescription.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { BROKER, RESULT_STORE } from '../../common/model/addresses.ts';
 import { LOCK_SERVICE, STORAGE } from '../model/protocol/addresses.ts';
 import type { FloorPlan, Seat } from './floorPlan.ts';
 

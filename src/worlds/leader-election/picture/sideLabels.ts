@@ -1,7 +1,7 @@
-import type { SideLabel } from '../../../scene/sceneDescription.ts';
-import { areConnected } from '../../../simulation/kernel/network.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
-import { describeReachability, getAddressesOfKind } from '../../shared/picture/sceneHelpers.ts';
+import type { SideLabel } from '#engine/scene/sceneDescription.ts';
+import { areConnected } from '#engine/simulation/kernel/network.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { describeReachability, getAddressesOfKind } from '../../common/picture/sceneHelpers.ts';
 import { hasLockService, LOCK_SERVICE, STORAGE } from '../model/protocol/addresses.ts';
 import type { View } from '../model/types.ts';
 

@@ -1,5 +1,5 @@
-import { type Challenge, type Check, invariantHeld } from '../../../curriculum/challenge.ts';
-import { formatExactMs } from '../../../format/duration.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import { type Challenge, type Check, invariantHeld } from '#engine/curriculum/challenge.ts';
 import { getRunMetric } from '../../registry/runMetric.ts';
 import type { LeaderElectionPresetId } from '../library/index.ts';
 import type { LeaderElection } from '../model/types.ts';

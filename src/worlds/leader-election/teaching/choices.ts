@@ -1,4 +1,4 @@
-import type { Choice } from '../../../curriculum/choice.ts';
+import type { Choice } from '#engine/curriculum/choice.ts';
 import type { LeaderElectionPresetId } from '../library/index.ts';
 import { duplicates, overlapBesideDrift, staleWrite, staleWriteAfterDeadline } from './evidence.ts';
 

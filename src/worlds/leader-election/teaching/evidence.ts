@@ -1,4 +1,4 @@
-import type { Evidence } from '../../../scene/result/evidence.ts';
+import type { Evidence } from '#engine/scene/result/evidence.ts';
 import type { LeaderElectionPresetId } from '../library/index.ts';
 
 export const FAULTS = ['crash', 'down', 'pause', 'partition', 'linkFault'];

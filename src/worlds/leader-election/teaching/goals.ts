@@ -1,6 +1,6 @@
-import { type Goal, whenIdle } from '../../../curriculum/goal.ts';
-import { formatExactMs, formatMs } from '../../../format/duration.ts';
-import { formatCounted } from '../../../format/format.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { type Goal, whenIdle } from '#engine/curriculum/goal.ts';
 
 export const assignJobsTwice: Goal = {
   say: 'Get the same jobs assigned twice.',

@@ -1,4 +1,4 @@
-import type { Lesson } from '../../../curriculum/lesson.ts';
+import type { Lesson } from '#engine/curriculum/lesson.ts';
 
 /** Workshop 3. */
 export const lesson: Lesson = {

@@ -1,4 +1,4 @@
-import type { NamePair } from '../../../curriculum/lesson.ts';
+import type { NamePair } from '#engine/curriculum/lesson.ts';
 
 /** Maps our terms to those of Kubernetes, etcd, Consul, ZooKeeper, Chubby and Raft. */
 export const names: readonly NamePair[] = [

@@ -1,4 +1,4 @@
-import type { EntryIndex } from '../../../narration/entryIndex.ts';
+import type { EntryIndex } from '#engine/narration/entryIndex.ts';
 import type { Distribution, Entry } from '../model/types.ts';
 
 /** A scale-out from zero workers. */

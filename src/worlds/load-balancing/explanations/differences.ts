@@ -1,8 +1,8 @@
-import { formatMs } from '../../../format/duration.ts';
-import { formatCounted } from '../../../format/format.ts';
-import type { ComparedRun, Difference, FindDifferences } from '../../../narration/comparison.ts';
-import { getEntryMs } from '../../../narration/runEvents.ts';
-import { capitalize } from '../../../utils/text.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { capitalize } from '#common/utils/text.ts';
+import type { ComparedRun, Difference, FindDifferences } from '#engine/narration/comparison.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
 import type { AnyEntry, Distribution } from '../model/types.ts';
 
 type ComparedDistributionRun = ComparedRun<Distribution>;

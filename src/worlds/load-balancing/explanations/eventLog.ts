@@ -1,10 +1,10 @@
-import { formatExactMs, formatMs } from '../../../format/duration.ts';
-import { formatCounted, formatNumber } from '../../../format/format.ts';
-import { createKernelEntryFormatter, createSentence, type DroppedMessage } from '../../../narration/kernelSentences.ts';
-import type { Address, WorldView } from '../../../simulation/kernel/types.ts';
-import { withDisplayNames } from '../../../simulation/scenarios/names.ts';
-import type { Sentence } from '../../../simulation/scenarios/types.ts';
-import { formatList } from '../../../utils/text.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { formatCounted, formatNumber } from '#common/format/format.ts';
+import { formatList } from '#common/utils/text.ts';
+import { createKernelEntryFormatter, createSentence, type DroppedMessage } from '#engine/narration/kernelSentences.ts';
+import type { Address, WorldView } from '#engine/simulation/kernel/types.ts';
+import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import type { Sentence } from '#engine/simulation/scenarios/types.ts';
 import { distributionParameters } from '../model/parameters.ts';
 import { processes } from '../model/processes.ts';
 import type { ClientAttemptOutcome, ConnectionFailed } from '../model/protocol/facts.ts';

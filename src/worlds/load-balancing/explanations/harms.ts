@@ -1,7 +1,7 @@
-import type { HarmRules } from '../../../failures/harmRules.ts';
-import { formatCounted } from '../../../format/format.ts';
-import { countedHarm, durationHarm, SEVERITY } from '../../../simulation/scenarios/harm.ts';
-import { backlog, lostJobs, sumOf } from '../../shared/explanations/commonHarms.ts';
+import { formatCounted } from '#common/format/format.ts';
+import type { HarmRules } from '#engine/failures/harmRules.ts';
+import { countedHarm, durationHarm, SEVERITY } from '#engine/simulation/scenarios/harm.ts';
+import { backlog, lostJobs, sumOf } from '../../common/explanations/commonHarms.ts';
 import type { DistributionMetricId } from '../model/metrics/index.ts';
 import { hasNodes } from '../model/parameters.ts';
 import { isFromPlannedStop } from '../model/protocol/facts.ts';

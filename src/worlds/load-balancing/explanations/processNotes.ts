@@ -1,5 +1,6 @@
-import { formatExactMs } from '../../../format/duration.ts';
-import { formatCounted } from '../../../format/format.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { sumBy } from '#common/utils/math.ts';
 import {
   describeTimer,
   describeWork,
@@ -8,10 +9,9 @@ import {
   type NoteContext,
   type NotesOf,
   type ProcessNotes,
-} from '../../../narration/processNotes.ts';
-import { createAddress } from '../../../simulation/kernel/addresses.ts';
-import type { KeyFacts } from '../../../simulation/machines/machineProcess.ts';
-import { sumBy } from '../../../utils/math.ts';
+} from '#engine/narration/processNotes.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { KeyFacts } from '#engine/simulation/machines/machineProcess.ts';
 import { hasConnections, hasNodes, type Params } from '../model/parameters.ts';
 import type { DispatcherData } from '../model/protocol/dispatcher.ts';
 import { getLoads, hasNoWorker, isDeregistered, listAvailableWorkers } from '../model/protocol/dispatching.ts';

@@ -1,6 +1,6 @@
-import { formatCounted } from '../../../format/format.ts';
-import type { StepContext, StepRules } from '../../../narration/stepRules.ts';
-import { SHARED_BOOKKEEPING_FIELDS, SHARED_COUNTERS } from '../../shared/explanations/steps.ts';
+import { formatCounted } from '#common/format/format.ts';
+import type { StepContext, StepRules } from '#engine/narration/stepRules.ts';
+import { SHARED_BOOKKEEPING_FIELDS, SHARED_COUNTERS } from '../../common/explanations/steps.ts';
 import { CHOOSE_WORKER } from '../model/protocol/rules.ts';
 import type { Distribution, Entry } from '../model/types.ts';
 

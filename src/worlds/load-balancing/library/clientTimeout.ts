@@ -1,5 +1,5 @@
-import { formatMsInWords } from '../../../format/duration.ts';
-import { timesInWords } from '../../../format/inWords.ts';
+import { formatMsInWords } from '#common/format/duration.ts';
+import { timesInWords } from '#common/format/inWords.ts';
 import { distributionScenario, SETTLED_MS } from './define.ts';
 
 const slowJobMs = 3_000;

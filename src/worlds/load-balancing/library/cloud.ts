@@ -1,4 +1,4 @@
-import { expectBySide } from '../../../simulation/scenarios/preset.ts';
+import { expectBySide } from '#engine/simulation/scenarios/preset.ts';
 import { distributionScenario } from './define.ts';
 
 const NO_JOB_LOST = [

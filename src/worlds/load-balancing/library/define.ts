@@ -1,5 +1,5 @@
-import type { LibraryScenario, Preset } from '../../../simulation/scenarios/preset.ts';
-import type { Comparison, Side } from '../../../simulation/scenarios/types.ts';
+import type { LibraryScenario, Preset } from '#engine/simulation/scenarios/preset.ts';
+import type { Comparison, Side } from '#engine/simulation/scenarios/types.ts';
 import type { DistributionMetricId } from '../model/metrics/index.ts';
 import { getPolicy, type PolicyId } from '../model/protocol/index.ts';
 import type { Distribution } from '../model/types.ts';

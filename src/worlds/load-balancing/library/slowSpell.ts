@@ -1,6 +1,6 @@
-import { formatMsInWords } from '../../../format/duration.ts';
-import { inWords, timesInWords } from '../../../format/inWords.ts';
-import { capitalize } from '../../../utils/text.ts';
+import { formatMsInWords } from '#common/format/duration.ts';
+import { inWords, timesInWords } from '#common/format/inWords.ts';
+import { capitalize } from '#common/utils/text.ts';
 import { type DistributionPreset, distributionScenario, SETTLED_MS } from './define.ts';
 
 const [BEGINS_MS, ENDS_MS] = [4_000, 9_000];

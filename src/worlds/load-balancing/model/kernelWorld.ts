@@ -1,5 +1,5 @@
-import { getProcess, getProcesses } from '../../../simulation/kernel/processLookup.ts';
-import { msToMicros } from '../../../simulation/kernel/time.ts';
+import { getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type {
   Address,
   CommandOf,
@@ -7,8 +7,8 @@ import type {
   KernelWorld,
   LinkConditions,
   ProcessOf,
-} from '../../../simulation/kernel/types.ts';
-import { createProcessResolver } from '../../../simulation/scenarios/processes.ts';
+} from '#engine/simulation/kernel/types.ts';
+import { createProcessResolver } from '#engine/simulation/scenarios/processes.ts';
 import { distributionParameters, getDispatchPolicy, type Params } from './parameters.ts';
 import { processes } from './processes.ts';
 import { CLIENTS, DISPATCHER, getWorkerNumber, isDeregistered } from './protocol/index.ts';

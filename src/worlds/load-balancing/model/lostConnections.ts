@@ -1,7 +1,7 @@
-import { createAddress } from '../../../simulation/kernel/addresses.ts';
-import { findBlockingRule } from '../../../simulation/kernel/network.ts';
-import { getProcess, getProcesses } from '../../../simulation/kernel/processLookup.ts';
-import type { Address, Disruption } from '../../../simulation/kernel/types.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import { findBlockingRule } from '#engine/simulation/kernel/network.ts';
+import { getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address, Disruption } from '#engine/simulation/kernel/types.ts';
 import { hasNodes } from './parameters.ts';
 import { DISPATCHER } from './protocol/addresses.ts';
 import { getCopyId, type Job, toCopyId } from './protocol/job.ts';

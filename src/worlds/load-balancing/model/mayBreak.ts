@@ -1,4 +1,4 @@
-import type { MayBreak } from '../../../simulation/scenarios/mayBreak.ts';
+import type { MayBreak } from '#engine/simulation/scenarios/mayBreak.ts';
 import { distributionParameters, type Params } from './parameters.ts';
 import type { Distribution } from './types.ts';
 

@@ -1,4 +1,4 @@
-import { HOUR_MS, MAX_JOB_MS } from '../../../simulation/scenarios/commands.ts';
+import { HOUR_MS, MAX_JOB_MS } from '#engine/simulation/scenarios/commands.ts';
 import {
   choice,
   count,
@@ -11,11 +11,11 @@ import {
   type ParamsOf,
   probability,
   toChoices,
-} from '../../../simulation/scenarios/parameterBuilder.ts';
-import type { ParameterDescription } from '../../../simulation/scenarios/types.ts';
-import { arrivalParameters } from '../../shared/model/arrivalParameters.ts';
-import { gracePeriodParameter } from '../../shared/model/plannedStop.ts';
-import { toServiceChoices } from '../../shared/model/services.ts';
+} from '#engine/simulation/scenarios/parameterBuilder.ts';
+import type { ParameterDescription } from '#engine/simulation/scenarios/types.ts';
+import { arrivalParameters } from '../../common/model/arrivalParameters.ts';
+import { gracePeriodParameter } from '../../common/model/plannedStop.ts';
+import { toServiceChoices } from '../../common/model/services.ts';
 import { policies } from './protocol/policies/index.ts';
 import { getPlatform, SERVICES } from './services.ts';
 

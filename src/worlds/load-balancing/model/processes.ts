@@ -1,4 +1,4 @@
-import type { ProcessDescription } from '../../../simulation/scenarios/types.ts';
+import type { ProcessDescription } from '#engine/simulation/scenarios/types.ts';
 import { clients, dispatcher, results, worker } from './protocol/index.ts';
 import type { Distribution } from './types.ts';
 

@@ -1,6 +1,6 @@
-import { findBlockingRule } from '../../../simulation/kernel/network.ts';
-import { getProcess } from '../../../simulation/kernel/processLookup.ts';
-import type { Address, PoolChange, Router } from '../../../simulation/kernel/types.ts';
+import { findBlockingRule } from '#engine/simulation/kernel/network.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address, PoolChange, Router } from '#engine/simulation/kernel/types.ts';
 import { findLostConnections } from './lostConnections.ts';
 import { hasNodes } from './parameters.ts';
 import { DISPATCHER, type DistributionMessage, getCarriedJobs, type Job } from './protocol/index.ts';

@@ -1,4 +1,4 @@
-import type { Service } from '../../../simulation/scenarios/types.ts';
+import type { Service } from '#engine/simulation/scenarios/types.ts';
 
 /** What sentences and pictures say about the platform that runs the workers. It never changes a run. */
 export type Platform = Readonly<{

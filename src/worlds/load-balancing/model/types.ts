@@ -1,6 +1,6 @@
-import type { JobLostFact } from '../../../narration/runHistory.ts';
-import type { PoolCommand } from '../../../simulation/kernel/kernelCommand.ts';
-import type { DefineWorld, EntryKind, EntryOf, TraceEntry, WorldView } from '../../../simulation/kernel/types.ts';
+import type { JobLostFact } from '#engine/narration/runHistory.ts';
+import type { PoolCommand } from '#engine/simulation/kernel/kernelCommand.ts';
+import type { DefineWorld, EntryKind, EntryOf, TraceEntry, WorldView } from '#engine/simulation/kernel/types.ts';
 import type { Params } from './parameters.ts';
 import type { ClientsSpec } from './protocol/clients.ts';
 import type { DispatcherSpec } from './protocol/dispatcher.ts';

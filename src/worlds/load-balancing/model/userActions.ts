@@ -1,6 +1,6 @@
-import { getProcesses } from '../../../simulation/kernel/processLookup.ts';
-import type { StageAction } from '../../../simulation/scenarios/types.ts';
-import { deployAction } from '../../shared/model/plannedStop.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { StageAction } from '#engine/simulation/scenarios/types.ts';
+import { deployAction } from '../../common/model/plannedStop.ts';
 import { distributionKernelWorld } from './kernelWorld.ts';
 import { getParameter } from './parameters.ts';
 import { getWorkerNumber } from './protocol/index.ts';

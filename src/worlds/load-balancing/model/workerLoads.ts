@@ -1,6 +1,6 @@
-import type { RunHistory } from '../../../narration/runHistory.ts';
-import { createAddress } from '../../../simulation/kernel/addresses.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
+import type { RunHistory } from '#engine/narration/runHistory.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { DISPATCHER, getCopyId, toJobId } from './protocol/index.ts';
 import { toCopyId } from './protocol/job.ts';
 import type { AnyEntry, Distribution, Entry } from './types.ts';

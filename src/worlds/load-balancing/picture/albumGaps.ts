@@ -1,8 +1,8 @@
-import { formatCounted } from '../../../format/format.ts';
-import { getFaults } from '../../../scene/faults.ts';
-import type { PileNote } from '../../../scene/shapes/pileNotes.ts';
-import type { TallyProps } from '../../../scene/shapes/tally.ts';
-import { getProcess } from '../../../simulation/kernel/processLookup.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { getFaults } from '#engine/scene/faults.ts';
+import type { PileNote } from '#engine/scene/shapes/pileNotes.ts';
+import type { TallyProps } from '#engine/scene/shapes/tally.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
 import { RESULTS } from '../model/protocol/addresses.ts';
 import type { Context } from './clusterProps.ts';
 import { getTotals, type Outcome } from './laneProps.ts';

@@ -1,9 +1,9 @@
-import { formatCounted } from '../../../format/format.ts';
-import { place, placeOne } from '../../../scene/arranging.ts';
-import type { Box } from '../../../scene/parts/box.ts';
-import type { Arrangement } from '../../../scene/sceneDescription.ts';
-import { LOAD_GAUGE_HEIGHT, type LoadGaugeProps, loadGauge } from '../../../scene/shapes/loadGauge.ts';
-import { getProcess, getProcesses } from '../../../simulation/kernel/processLookup.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { place, placeOne } from '#engine/scene/arranging.ts';
+import type { Box } from '#engine/scene/parts/box.ts';
+import type { Arrangement } from '#engine/scene/sceneDescription.ts';
+import { LOAD_GAUGE_HEIGHT, type LoadGaugeProps, loadGauge } from '#engine/scene/shapes/loadGauge.ts';
+import { getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
 import { listDeadCopyIds } from '../model/lostConnections.ts';
 import type { Params } from '../model/parameters.ts';
 import { getDesiredWorkers, getLoadPerWorker, usesAutoscaler } from '../model/protocol/autoscaler.ts';

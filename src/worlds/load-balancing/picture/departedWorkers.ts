@@ -1,7 +1,7 @@
-import { getPartitionSides } from '../../../scene/partitionGroups.ts';
-import type { LaneWorkerProps } from '../../../scene/shapes/laneWorker.ts';
-import { formatAddress } from '../../../simulation/kernel/addresses.ts';
-import type { Address, Micros } from '../../../simulation/kernel/types.ts';
+import { getPartitionSides } from '#engine/scene/partitionGroups.ts';
+import type { LaneWorkerProps } from '#engine/scene/shapes/laneWorker.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import { hasNodes } from '../model/parameters.ts';
 import { getWorkerNumber } from '../model/protocol/index.ts';
 import type { Context } from './clusterProps.ts';

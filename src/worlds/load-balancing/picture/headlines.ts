@@ -1,6 +1,6 @@
-import { formatMs } from '../../../format/duration.ts';
-import { formatCount, formatCounted } from '../../../format/format.ts';
-import type { MetricValue } from '../../../simulation/metrics/metric.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatCount, formatCounted } from '#common/format/format.ts';
+import type { MetricValue } from '#engine/simulation/metrics/metric.ts';
 import type { DistributionMetricId } from '../model/metrics/index.ts';
 
 /** Formats the headline above the stage from the current metrics. */

@@ -1,6 +1,6 @@
-import type { Span } from '../../../scene/jobTrace.ts';
-import type { JobTracer, JobTracing } from '../../../scene/jobTracer.ts';
-import type { Address, TraceEntry } from '../../../simulation/kernel/types.ts';
+import type { Span } from '#engine/scene/jobTrace.ts';
+import type { JobTracer, JobTracing } from '#engine/scene/jobTracer.ts';
+import type { Address, TraceEntry } from '#engine/simulation/kernel/types.ts';
 import {
   attemptSpan,
   requestSpan,
@@ -8,7 +8,7 @@ import {
   traceDrop,
   traceSharedFact,
   waitSpan,
-} from '../../shared/picture/jobSpans.ts';
+} from '../../common/picture/jobSpans.ts';
 import { type DistributionTotals, distributionTotals } from '../model/metrics/totals.ts';
 import { getCarriedJobs } from '../model/protocol/messages.ts';
 import type { Distribution, Entry } from '../model/types.ts';

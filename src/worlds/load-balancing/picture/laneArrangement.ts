@@ -1,8 +1,8 @@
-import { fitsFullText, placeOne } from '../../../scene/arranging.ts';
-import { sCurve } from '../../../scene/edges.ts';
-import { CARD } from '../../../scene/painter.ts';
-import { getPartitionSides, type PartitionGroup, type Sides } from '../../../scene/partitionGroups.ts';
-import { type Box, getCentre, inflate, type Point } from '../../../scene/parts/box.ts';
+import { fitsFullText, placeOne } from '#engine/scene/arranging.ts';
+import { sCurve } from '#engine/scene/edges.ts';
+import { CARD } from '#engine/scene/painter.ts';
+import { getPartitionSides, type PartitionGroup, type Sides } from '#engine/scene/partitionGroups.ts';
+import { type Box, getCentre, inflate, type Point } from '#engine/scene/parts/box.ts';
 import {
   type Arrangement,
   type Curve,
@@ -10,13 +10,13 @@ import {
   type MessageRoute,
   type PlacedGroup,
   type Placement,
-} from '../../../scene/sceneDescription.ts';
-import { emptyLane } from '../../../scene/shapes/emptyLane.ts';
-import { departedLaneWorker, getLaneEntrance, laneWorker } from '../../../scene/shapes/laneWorker.ts';
-import { compareAddresses } from '../../../simulation/kernel/addresses.ts';
-import { findBlockingRule } from '../../../simulation/kernel/network.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
-import { getAddressesOfKind } from '../../shared/picture/sceneHelpers.ts';
+} from '#engine/scene/sceneDescription.ts';
+import { emptyLane } from '#engine/scene/shapes/emptyLane.ts';
+import { departedLaneWorker, getLaneEntrance, laneWorker } from '#engine/scene/shapes/laneWorker.ts';
+import { compareAddresses } from '#engine/simulation/kernel/addresses.ts';
+import { findBlockingRule } from '#engine/simulation/kernel/network.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { getAddressesOfKind } from '../../common/picture/sceneHelpers.ts';
 import type { Params } from '../model/parameters.ts';
 import { usesAutoscaler } from '../model/protocol/autoscaler.ts';
 import { CLIENTS, DISPATCHER, RESULTS } from '../model/protocol/index.ts';

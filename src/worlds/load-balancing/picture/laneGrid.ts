@@ -1,8 +1,8 @@
-import { place } from '../../../scene/arranging.ts';
-import type { PartitionGroup } from '../../../scene/partitionGroups.ts';
-import { type Box, getCentre, inflate, union } from '../../../scene/parts/box.ts';
-import type { Placement } from '../../../scene/sceneDescription.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
+import { place } from '#engine/scene/arranging.ts';
+import type { PartitionGroup } from '#engine/scene/partitionGroups.ts';
+import { type Box, getCentre, inflate, union } from '#engine/scene/parts/box.ts';
+import type { Placement } from '#engine/scene/sceneDescription.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 
 /** The workers by side of a network partition. Without one, all are on one side. */
 export type WorkerSides = readonly (readonly Address[])[];

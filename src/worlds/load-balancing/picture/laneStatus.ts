@@ -1,10 +1,10 @@
-import { formatCounted } from '../../../format/format.ts';
-import { formatTimeLeft, getCountdownTickMicros } from '../../../scene/faults.ts';
-import type { GaugeSpan } from '../../../scene/painter.ts';
-import type { LaneNote } from '../../../scene/shapes/laneWorker.ts';
-import { getProcess } from '../../../simulation/kernel/processLookup.ts';
-import type { Address, Micros } from '../../../simulation/kernel/types.ts';
-import { getTimerProgress } from '../../shared/picture/sceneHelpers.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { formatTimeLeft, getCountdownTickMicros } from '#engine/scene/faults.ts';
+import type { GaugeSpan } from '#engine/scene/painter.ts';
+import type { LaneNote } from '#engine/scene/shapes/laneWorker.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import { getTimerProgress } from '../../common/picture/sceneHelpers.ts';
 import { type DistributionTotals, distributionTotals } from '../model/metrics/totals.ts';
 import { listProtectedWorkers } from '../model/protocol/autoscaler.ts';
 import { getHealthGracePeriod } from '../model/protocol/dispatching.ts';

@@ -1,9 +1,9 @@
-import { formatExactMs } from '../../../format/duration.ts';
-import { getFillColour, getStrokeColour } from '../../../scene/painter.ts';
-import { getItemHue } from '../../../scene/parts/hue.ts';
-import type { LegendEntry } from '../../../scene/scene.ts';
-import { OVERDUE_COLOUR, WAIT_COLOUR } from '../../../scene/shapes/laneQueue.ts';
-import { getJobDotEntry } from '../../shared/picture/jobLegend.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import { getFillColour, getStrokeColour } from '#engine/scene/painter.ts';
+import { getItemHue } from '#engine/scene/parts/hue.ts';
+import type { LegendEntry } from '#engine/scene/scene.ts';
+import { OVERDUE_COLOUR, WAIT_COLOUR } from '#engine/scene/shapes/laneQueue.ts';
+import { getJobDotEntry } from '../../common/picture/jobLegend.ts';
 import { hasConnections, hasNodes } from '../model/parameters.ts';
 import type { View } from '../model/types.ts';
 import type { Context } from './clusterProps.ts';

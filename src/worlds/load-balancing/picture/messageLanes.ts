@@ -1,10 +1,10 @@
-import type { LaneDescription } from '../../../scene/spaceTime/laneWorld.ts';
+import type { LaneDescription } from '#engine/scene/spaceTime/laneWorld.ts';
 import {
   ANSWER_LEGEND_ENTRY,
   getWorkingStatus,
   JOB_LEGEND_ENTRY,
   shortName,
-} from '../../shared/picture/laneHelpers.ts';
+} from '../../common/picture/laneHelpers.ts';
 import { getCarriedJobs } from '../model/protocol/messages.ts';
 import type { Distribution } from '../model/types.ts';
 

@@ -1,6 +1,6 @@
-import type { WhySubject } from '../../../narration/why.ts';
-import type { PlaygroundAlarm, PlaygroundBase, PlaygroundMoment } from '../../shared/picture/playground.ts';
-import { aboutJob, aboutOldestJob, aboutProcess, outageAlarm } from '../../shared/picture/playgroundAlarms.ts';
+import type { WhySubject } from '#engine/narration/why.ts';
+import type { PlaygroundAlarm, PlaygroundBase, PlaygroundMoment } from '../../common/picture/playground.ts';
+import { aboutJob, aboutOldestJob, aboutProcess, outageAlarm } from '../../common/picture/playgroundAlarms.ts';
 import { harmRules } from '../explanations/harms.ts';
 import type { DistributionMetricId } from '../model/metrics/index.ts';
 import { BUCKET_MICROS, counters, type DistributionTotals, distributionTotals } from '../model/metrics/totals.ts';

@@ -1,7 +1,7 @@
-import { getStatusLabel } from '../../../scene/faults.ts';
-import type { LaneWorkerProps } from '../../../scene/shapes/laneWorker.ts';
-import { getProcess } from '../../../simulation/kernel/processLookup.ts';
-import type { ProcessOf } from '../../../simulation/kernel/types.ts';
+import { getStatusLabel } from '#engine/scene/faults.ts';
+import type { LaneWorkerProps } from '#engine/scene/shapes/laneWorker.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { ProcessOf } from '#engine/simulation/kernel/types.ts';
 import { hasNoWorker } from '../model/protocol/dispatching.ts';
 import { DISPATCHER, getWorkerNumber } from '../model/protocol/index.ts';
 import type { Distribution, View } from '../model/types.ts';

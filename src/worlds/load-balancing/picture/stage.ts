@@ -1,17 +1,17 @@
-import { formatCounted } from '../../../format/format.ts';
-import { getCutOffFaults } from '../../../scene/arranging.ts';
-import { group, type Hop, type SceneDescription } from '../../../scene/sceneDescription.ts';
-import { assignmentBoard } from '../../../scene/shapes/assignmentBoard.ts';
-import { largeLaneWorker } from '../../../scene/shapes/laneWorker.ts';
-import type { Address, Micros } from '../../../simulation/kernel/types.ts';
-import { applyTerms } from '../../../simulation/scenarios/terms.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { getCutOffFaults } from '#engine/scene/arranging.ts';
+import { group, type Hop, type SceneDescription } from '#engine/scene/sceneDescription.ts';
+import { assignmentBoard } from '#engine/scene/shapes/assignmentBoard.ts';
+import { largeLaneWorker } from '#engine/scene/shapes/laneWorker.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
 import {
   describeProcessStatus,
   describeReachability,
   getAddressesOfKind,
   getDisplayName,
-} from '../../shared/picture/sceneHelpers.ts';
-import { getSettingNotices } from '../../shared/picture/settingNotices.ts';
+} from '../../common/picture/sceneHelpers.ts';
+import { getSettingNotices } from '../../common/picture/settingNotices.ts';
 import { getDispatchPolicy, hasNodes } from '../model/parameters.ts';
 import { usesAutoscaler } from '../model/protocol/autoscaler.ts';
 import { CLIENTS, DISPATCHER, getIncomingJobs, getWorkerNumber, RESULTS } from '../model/protocol/index.ts';

@@ -1,5 +1,5 @@
-import type { Challenge, Check } from '../../../curriculum/challenge.ts';
-import { formatExactMs } from '../../../format/duration.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import type { Challenge, Check } from '#engine/curriculum/challenge.ts';
 import { getRunMetric } from '../../registry/runMetric.ts';
 import type { DistributionPresetId } from '../library/index.ts';
 import type { Distribution } from '../model/types.ts';

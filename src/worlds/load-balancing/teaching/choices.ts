@@ -1,4 +1,4 @@
-import type { Choice } from '../../../curriculum/choice.ts';
+import type { Choice } from '#engine/curriculum/choice.ts';
 import type { DistributionPresetId } from '../library/index.ts';
 import { showAnswers, showFailures } from './evidence.ts';
 

@@ -1,4 +1,4 @@
-import type { VerdictsOf } from '../../../curriculum/verdict.ts';
+import type { VerdictsOf } from '#engine/curriculum/verdict.ts';
 import type { DistributionPresetId } from '../library/index.ts';
 import { showWorkers } from './evidence.ts';
 

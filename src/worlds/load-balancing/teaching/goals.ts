@@ -1,5 +1,5 @@
-import { type Goal, type MissReason, whenIdle } from '../../../curriculum/goal.ts';
-import { formatExactMs, formatMs } from '../../../format/duration.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { type Goal, type MissReason, whenIdle } from '#engine/curriculum/goal.ts';
 import { SLOW_SPELL } from '../library/slowSpell.ts';
 
 const longestWait = { format: (ms: number) => `${formatMs(ms)} wait` };

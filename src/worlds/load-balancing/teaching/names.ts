@@ -1,4 +1,4 @@
-import type { NamePair } from '../../../curriculum/lesson.ts';
+import type { NamePair } from '#engine/curriculum/lesson.ts';
 
 /** The terms of Workshop 2 and their names in our C# programs (`csharp/rules`). */
 export const names: readonly NamePair[] = [

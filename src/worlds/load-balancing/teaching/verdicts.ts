@@ -1,4 +1,4 @@
-import { createFixLookup, type Verdicts, type VerdictsOf } from '../../../curriculum/verdict.ts';
+import { createFixLookup, type Verdicts, type VerdictsOf } from '#engine/curriculum/verdict.ts';
 import { fixTexts } from '../explanations/failures/fixTexts.ts';
 import { procedures } from '../explanations/failures/procedures.ts';
 import type { DistributionPresetId } from '../library/index.ts';

@@ -1,7 +1,7 @@
-import { createKernelEntryFormatter, createSentence, type DroppedMessage } from '../../../narration/kernelSentences.ts';
-import type { DropReason } from '../../../simulation/kernel/trace.ts';
-import { withDisplayNames } from '../../../simulation/scenarios/names.ts';
-import type { Sentence } from '../../../simulation/scenarios/types.ts';
+import { createKernelEntryFormatter, createSentence, type DroppedMessage } from '#engine/narration/kernelSentences.ts';
+import type { DropReason } from '#engine/simulation/kernel/trace.ts';
+import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import type { Sentence } from '#engine/simulation/scenarios/types.ts';
 import { replicatedQueueParameters } from '../model/parameters.ts';
 import { processes } from '../model/processes.ts';
 import type { RaftMessage } from '../model/protocol/index.ts';

@@ -1,8 +1,8 @@
-import type { HarmRules } from '../../../failures/harmRules.ts';
-import { formatCounted } from '../../../format/format.ts';
-import type { RunHistory } from '../../../narration/runHistory.ts';
-import type { Micros, Parameters } from '../../../simulation/kernel/types.ts';
-import { countedHarm, durationHarm, SEVERITY } from '../../../simulation/scenarios/harm.ts';
+import { formatCounted } from '#common/format/format.ts';
+import type { HarmRules } from '#engine/failures/harmRules.ts';
+import type { RunHistory } from '#engine/narration/runHistory.ts';
+import type { Micros, Parameters } from '#engine/simulation/kernel/types.ts';
+import { countedHarm, durationHarm, SEVERITY } from '#engine/simulation/scenarios/harm.ts';
 import {
   backlog,
   deadLetters,
@@ -10,7 +10,7 @@ import {
   leaderChanges,
   leaderlessTime,
   sumOf,
-} from '../../shared/explanations/commonHarms.ts';
+} from '../../common/explanations/commonHarms.ts';
 import type { ReplicatedQueueMetricId } from '../model/metrics/index.ts';
 import { isFollowed, listLeaders } from '../model/protocol/index.ts';
 import type { ReplicatedQueue } from '../model/types.ts';

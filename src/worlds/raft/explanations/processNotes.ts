@@ -1,4 +1,4 @@
-import { formatCounted } from '../../../format/format.ts';
+import { formatCounted } from '#common/format/format.ts';
 import {
   describeTimer,
   describeWork,
@@ -7,10 +7,10 @@ import {
   type NotesOf,
   type ProcessNotes,
   type Sentences,
-} from '../../../narration/processNotes.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
-import type { KeyFacts } from '../../../simulation/machines/machineProcess.ts';
-import { findProgramId } from '../../../simulation/programs/protocol.ts';
+} from '#engine/narration/processNotes.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import type { KeyFacts } from '#engine/simulation/machines/machineProcess.ts';
+import { findProgramId } from '#engine/simulation/programs/protocol.ts';
 import type { Params } from '../model/parameters.ts';
 import { isVoter } from '../model/protocol/membership.ts';
 import { getMajoritySize, quorumIndex, tallyVotes } from '../model/protocol/quorum.ts';

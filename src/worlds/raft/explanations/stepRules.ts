@@ -1,8 +1,8 @@
-import type { StepContext, StepRules } from '../../../narration/stepRules.ts';
-import { readElapsed } from '../../../simulation/kernel/processClock.ts';
-import { getProcess, getProcesses } from '../../../simulation/kernel/processLookup.ts';
-import { msToMicros } from '../../../simulation/kernel/time.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
+import type { StepContext, StepRules } from '#engine/narration/stepRules.ts';
+import { readElapsed } from '#engine/simulation/kernel/processClock.ts';
+import { getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { isUpToDate, termAt } from '../model/protocol/log.ts';
 import type { RaftMessageOf } from '../model/protocol/messages.ts';
 import { getMajoritySize } from '../model/protocol/quorum.ts';

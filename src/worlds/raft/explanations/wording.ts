@@ -1,5 +1,5 @@
-import { parseAddress } from '../../../simulation/kernel/addresses.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
+import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { Configuration, Entry, Operation, RaftMessage, Result } from '../model/protocol/index.ts';
 
 /** Formats a client's or worker's operation: "write x = 2". */

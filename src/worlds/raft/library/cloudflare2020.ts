@@ -1,4 +1,4 @@
-import { onCall } from '../../../simulation/scenarios/onCall.ts';
+import { onCall } from '#engine/simulation/scenarios/onCall.ts';
 import { replicatedQueueScenario } from './define.ts';
 
 const cutAtMs = 800;

@@ -1,4 +1,4 @@
-import type { LibraryScenario, Preset } from '../../../simulation/scenarios/preset.ts';
+import type { LibraryScenario, Preset } from '#engine/simulation/scenarios/preset.ts';
 import type { ReplicatedQueueMetricId } from '../model/metrics/index.ts';
 import type { RaftScriptEntry, ReplicatedQueue } from '../model/types.ts';
 

@@ -1,4 +1,4 @@
-import { getFirstCommandMs } from '../../../simulation/scenarios/scenario.ts';
+import { getFirstCommandMs } from '#engine/simulation/scenarios/scenario.ts';
 import type { RaftScriptEntry } from '../model/types.ts';
 import { type RaftPreset, replicatedQueueScenario } from './define.ts';
 

@@ -1,4 +1,4 @@
-import { playgroundScenario } from '../../../simulation/scenarios/preset.ts';
+import { playgroundScenario } from '#engine/simulation/scenarios/preset.ts';
 import type { ReplicatedQueue } from '../model/types.ts';
 
 const elections = playgroundScenario<ReplicatedQueue>('replicated-queue', 'sandbox-raft', {

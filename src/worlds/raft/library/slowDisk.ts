@@ -1,4 +1,4 @@
-import { formatMsInWords } from '../../../format/duration.ts';
+import { formatMsInWords } from '#common/format/duration.ts';
 import type { RaftScriptEntry } from '../model/types.ts';
 import { type RaftPreset, replicatedQueueScenario } from './define.ts';
 

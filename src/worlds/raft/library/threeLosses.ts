@@ -1,5 +1,5 @@
-import { inWords } from '../../../format/inWords.ts';
-import { capitalize } from '../../../utils/text.ts';
+import { inWords } from '#common/format/inWords.ts';
+import { capitalize } from '#common/utils/text.ts';
 import type { Params } from '../model/parameters.ts';
 import type { RaftScriptEntry } from '../model/types.ts';
 import { type RaftPreset, replicatedQueueScenario } from './define.ts';

@@ -1,5 +1,5 @@
-import { DAY_MS } from '../../../simulation/scenarios/commands.ts';
-import type { CommandDescription, FieldDescription } from '../../../simulation/scenarios/types.ts';
+import { DAY_MS } from '#engine/simulation/scenarios/commands.ts';
+import type { CommandDescription, FieldDescription } from '#engine/simulation/scenarios/types.ts';
 
 const server: FieldDescription = {
   name: 'target',

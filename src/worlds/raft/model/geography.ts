@@ -1,5 +1,5 @@
-import { parseAddress } from '../../../simulation/kernel/addresses.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
+import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { Params } from './parameters.ts';
 
 type Continent = 'europe' | 'america' | 'asia';

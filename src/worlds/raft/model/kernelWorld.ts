@@ -1,6 +1,6 @@
-import { msToMicros } from '../../../simulation/kernel/time.ts';
-import type { Address, KernelWorld, LinkConditions } from '../../../simulation/kernel/types.ts';
-import { createProcessResolver } from '../../../simulation/scenarios/processes.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address, KernelWorld, LinkConditions } from '#engine/simulation/kernel/types.ts';
+import { createProcessResolver } from '#engine/simulation/scenarios/processes.ts';
 import { getBaseLatencyMs } from './geography.ts';
 import type { Params } from './parameters.ts';
 import { replicatedQueueParameters } from './parameters.ts';

@@ -1,4 +1,4 @@
-import type { Limitation } from '../../../simulation/scenarios/types.ts';
+import type { Limitation } from '#engine/simulation/scenarios/types.ts';
 
 /** What the replicated queue leaves out, and what a real service does. */
 export const notModelled: readonly Limitation[] = [

@@ -1,5 +1,5 @@
-import type { Env } from '../../../simulation/kernel/types.ts';
-import { HOUR_MS, MAX_JOB_MS } from '../../../simulation/scenarios/commands.ts';
+import type { Env } from '#engine/simulation/kernel/types.ts';
+import { HOUR_MS, MAX_JOB_MS } from '#engine/simulation/scenarios/commands.ts';
 import {
   choice,
   count,
@@ -10,8 +10,8 @@ import {
   on,
   type ParamsOf,
   probability,
-} from '../../../simulation/scenarios/parameterBuilder.ts';
-import type { ParameterDescription } from '../../../simulation/scenarios/types.ts';
+} from '#engine/simulation/scenarios/parameterBuilder.ts';
+import type { ParameterDescription } from '#engine/simulation/scenarios/types.ts';
 
 /** The rules that make Raft safe. Switching any of them off lets some invariant be violated. */
 export const ruleParameters = group('Rules of Raft', {

@@ -1,5 +1,5 @@
-import { getProcesses } from '../../../simulation/kernel/processLookup.ts';
-import type { Address, CommandOf, CommandOutcome } from '../../../simulation/kernel/types.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address, CommandOf, CommandOutcome } from '#engine/simulation/kernel/types.ts';
 import type { RaftCommand, ServerCommand, WorkloadCommand } from './protocol/index.ts';
 import { findHighestTermLeader, resolveReplicatedQueueRole } from './roles.ts';
 import type { RaftProcess, RaftView, ReplicatedQueue } from './types.ts';

@@ -1,4 +1,4 @@
-import type { ProcessDescription } from '../../../simulation/scenarios/types.ts';
+import type { ProcessDescription } from '#engine/simulation/scenarios/types.ts';
 import { client, raftWorker, server } from './protocol/index.ts';
 import type { ReplicatedQueue } from './types.ts';
 

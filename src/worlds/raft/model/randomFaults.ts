@@ -1,7 +1,7 @@
-import { createAddress } from '../../../simulation/kernel/addresses.ts';
-import { draw } from '../../../simulation/kernel/random.ts';
-import type { CommandOf } from '../../../simulation/kernel/types.ts';
-import { faultTimes } from '../../../simulation/scenarios/faultTimes.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import { draw } from '#engine/simulation/kernel/random.ts';
+import type { CommandOf } from '#engine/simulation/kernel/types.ts';
+import { faultTimes } from '#engine/simulation/scenarios/faultTimes.ts';
 import type { Params } from './parameters.ts';
 import type { RaftScriptEntry, ReplicatedQueue } from './types.ts';
 

@@ -3,9 +3,9 @@
  * unless each of two values must precede the other (Gibbons & Korach, "Testing shared memories", 1997).
  * Trace entry ids serve as the clock.
  */
-import { type ChunkedVector, emptyVector } from '../../../simulation/kernel/chunkedVector.ts';
-import { emptyMap, type PersistentMap } from '../../../simulation/kernel/persistentMap.ts';
-import type { Micros } from '../../../simulation/kernel/types.ts';
+import { type ChunkedVector, emptyVector } from '#engine/simulation/kernel/chunkedVector.ts';
+import { emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 import type { Operation } from './protocol/index.ts';
 import type { RequestTraceEntry } from './types.ts';
 

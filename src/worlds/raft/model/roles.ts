@@ -1,4 +1,4 @@
-import type { Address } from '../../../simulation/kernel/types.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { RaftProcess, RaftView } from './types.ts';
 
 /** The roles that a command can name as its target. */

@@ -1,7 +1,7 @@
-import { createAddress } from '../../../simulation/kernel/addresses.ts';
-import type { Address, Json } from '../../../simulation/kernel/types.ts';
-import { describeValue } from '../../../simulation/scenarios/validation.ts';
-import { isObject } from '../../../utils/values.ts';
+import { isObject } from '#common/utils/values.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Address, Json } from '#engine/simulation/kernel/types.ts';
+import { describeValue } from '#engine/simulation/scenarios/validation.ts';
 import type { Params } from './parameters.ts';
 import type { RaftDisk, Term } from './protocol/index.ts';
 import { append, EMPTY_LOG, type Log } from './protocol/log.ts';

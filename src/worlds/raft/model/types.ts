@@ -1,6 +1,6 @@
-import type { RunEvents } from '../../../narration/runEvents.ts';
-import type { RecordedRun, RunHistory } from '../../../narration/runHistory.ts';
-import type { Reason } from '../../../narration/why.ts';
+import type { RunEvents } from '#engine/narration/runEvents.ts';
+import type { RecordedRun, RunHistory } from '#engine/narration/runHistory.ts';
+import type { Reason } from '#engine/narration/why.ts';
 import type {
   DefineWorld,
   EntryKind,
@@ -8,8 +8,8 @@ import type {
   ProcessKind,
   ProcessOf,
   WorldView,
-} from '../../../simulation/kernel/types.ts';
-import type { ScenarioEntry } from '../../../simulation/scenarios/types.ts';
+} from '#engine/simulation/kernel/types.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import type { Params } from './parameters.ts';
 import type { ClientSpec } from './protocol/client.ts';
 import type { RaftFact, RequestFact } from './protocol/facts.ts';

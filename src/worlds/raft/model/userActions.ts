@@ -1,9 +1,9 @@
-import { getProcess, getProcesses } from '../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
-import { cutOffRange, getCutOffOrder } from '../../../simulation/scenarios/cutOffOrder.ts';
-import { listPairs } from '../../../simulation/scenarios/cutPartition.ts';
-import { createSetParameterAction, messageLossSlider } from '../../../simulation/scenarios/parameterActions.ts';
-import type { StageAction } from '../../../simulation/scenarios/types.ts';
+import { getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { cutOffRange, getCutOffOrder } from '#engine/simulation/scenarios/cutOffOrder.ts';
+import { listPairs } from '#engine/simulation/scenarios/cutPartition.ts';
+import { createSetParameterAction, messageLossSlider } from '#engine/simulation/scenarios/parameterActions.ts';
+import type { StageAction } from '#engine/simulation/scenarios/types.ts';
 import { listMembers } from './protocol/clusterStatus.ts';
 import { resolveReplicatedQueueRole } from './roles.ts';
 import type { RaftView, ReplicatedQueue } from './types.ts';

@@ -1,5 +1,5 @@
-import { getProcess, getProcesses } from '../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
+import { getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { Entry, LogIndex } from '../model/protocol/entry.ts';
 import { entryAt, type Log, termAt } from '../model/protocol/log.ts';
 import { quorumIndex } from '../model/protocol/quorum.ts';

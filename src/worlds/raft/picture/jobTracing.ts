@@ -1,7 +1,7 @@
-import type { Span } from '../../../scene/jobTrace.ts';
-import type { JobTracer, JobTracing } from '../../../scene/jobTracer.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
-import { attemptSpan, requestSpan, traceDrop } from '../../shared/picture/jobSpans.ts';
+import type { Span } from '#engine/scene/jobTrace.ts';
+import type { JobTracer, JobTracing } from '#engine/scene/jobTracer.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { attemptSpan, requestSpan, traceDrop } from '../../common/picture/jobSpans.ts';
 import { type ReplicatedQueueTotals, replicatedQueueTotals } from '../model/metrics/totals.ts';
 import type { Operation } from '../model/protocol/operations.ts';
 import type { RaftTraceEntry, ReplicatedQueue } from '../model/types.ts';

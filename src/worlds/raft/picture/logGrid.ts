@@ -1,5 +1,5 @@
-import { getProcesses } from '../../../simulation/kernel/processLookup.ts';
-import type { Address, Micros, ProcessStatus } from '../../../simulation/kernel/types.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address, Micros, ProcessStatus } from '#engine/simulation/kernel/types.ts';
 import { formatEntryLabel } from '../explanations/wording.ts';
 import type { Discard } from '../model/metrics/discards.ts';
 import {

@@ -1,8 +1,8 @@
-import { getTermHue } from '../../../scene/parts/hue.ts';
-import type { SceneContext } from '../../../scene/sceneDescription.ts';
-import type { DiscProps } from '../../../scene/shapes/disc.ts';
-import type { LogEntry, LogRow, LogsProps } from '../../../scene/shapes/logs.ts';
-import { findProgramId } from '../../../simulation/programs/protocol.ts';
+import { getTermHue } from '#engine/scene/parts/hue.ts';
+import type { SceneContext } from '#engine/scene/sceneDescription.ts';
+import type { DiscProps } from '#engine/scene/shapes/disc.ts';
+import type { LogEntry, LogRow, LogsProps } from '#engine/scene/shapes/logs.ts';
+import { findProgramId } from '#engine/simulation/programs/protocol.ts';
 import { formatEntryLabel } from '../explanations/wording.ts';
 import { isPreloaded, isRetry, type LogHistory, logHistory } from '../model/metrics/logHistory.ts';
 import type { Configuration, Entry } from '../model/protocol/index.ts';

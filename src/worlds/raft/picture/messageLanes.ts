@@ -1,6 +1,6 @@
-import { getTermHue } from '../../../scene/parts/hue.ts';
-import type { LaneDescription } from '../../../scene/spaceTime/laneWorld.ts';
-import { abbreviateAddress, shortName } from '../../shared/picture/laneHelpers.ts';
+import { getTermHue } from '#engine/scene/parts/hue.ts';
+import type { LaneDescription } from '#engine/scene/spaceTime/laneWorld.ts';
+import { abbreviateAddress, shortName } from '../../common/picture/laneHelpers.ts';
 import type { ReplicatedQueue } from '../model/types.ts';
 
 /** Labels and legend for the lanes view (the space-time diagram of all messages). */

@@ -1,7 +1,7 @@
-import { getTermHue } from '../../../scene/parts/hue.ts';
-import type { LegendEntry, MessageAppearance } from '../../../scene/scene.ts';
-import { getProcesses } from '../../../simulation/kernel/processLookup.ts';
-import { getPendingCalls } from '../../../simulation/programs/protocol.ts';
+import { getTermHue } from '#engine/scene/parts/hue.ts';
+import type { LegendEntry, MessageAppearance } from '#engine/scene/scene.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import { getPendingCalls } from '#engine/simulation/programs/protocol.ts';
 import { formatOperationLabel } from '../explanations/wording.ts';
 import { isManualJobId } from '../model/protocol/client.actions.ts';
 import type { RaftMessage, Term } from '../model/protocol/index.ts';

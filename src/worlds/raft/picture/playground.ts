@@ -1,10 +1,10 @@
-import { formatProcesses } from '../../../narration/wording.ts';
-import { formatAddress } from '../../../simulation/kernel/addresses.ts';
-import { getProcesses } from '../../../simulation/kernel/processLookup.ts';
-import type { Address, TraceEntry } from '../../../simulation/kernel/types.ts';
-import { capitalize } from '../../../utils/text.ts';
-import type { PlaygroundAlarm, PlaygroundBase, PlaygroundMoment } from '../../shared/picture/playground.ts';
-import { aboutJob, aboutLatest, aboutProcess, noLeaderAlarm } from '../../shared/picture/playgroundAlarms.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { formatProcesses } from '#engine/narration/wording.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { PlaygroundAlarm, PlaygroundBase, PlaygroundMoment } from '../../common/picture/playground.ts';
+import { aboutJob, aboutLatest, aboutProcess, noLeaderAlarm } from '../../common/picture/playgroundAlarms.ts';
 import { harmRules } from '../explanations/harms.ts';
 import type { ReplicatedQueueMetricId } from '../model/metrics/index.ts';
 import { type ReplicatedQueueTotals, replicatedQueueTotals } from '../model/metrics/totals.ts';

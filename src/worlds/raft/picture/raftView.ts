@@ -1,4 +1,4 @@
-import type { WorldView } from '../../../simulation/kernel/types.ts';
+import type { WorldView } from '#engine/simulation/kernel/types.ts';
 import type { RaftView } from '../model/types.ts';
 
 /** Narrows the open world's view for the Raft panels. Undefined in other worlds. */

@@ -1,7 +1,7 @@
-import { parseAddress } from '../../../simulation/kernel/addresses.ts';
-import { getProcess } from '../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
-import { getAddressesOfKind } from '../../shared/picture/sceneHelpers.ts';
+import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { getAddressesOfKind } from '../../common/picture/sceneHelpers.ts';
 import type { RaftDisk } from '../model/protocol/index.ts';
 import { EMPTY_LOG } from '../model/protocol/log.ts';
 import type { RaftProcess, RaftView } from '../model/types.ts';

@@ -1,6 +1,6 @@
-import { formatCounted } from '../../../format/format.ts';
-import { getTermHue } from '../../../scene/parts/hue.ts';
-import type { Notice } from '../../../scene/scene.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { getTermHue } from '#engine/scene/parts/hue.ts';
+import type { Notice } from '#engine/scene/scene.ts';
 import {
   type Audience,
   group,
@@ -8,24 +8,24 @@ import {
   type NodeDescription,
   type SceneContext,
   type SceneDescription,
-} from '../../../scene/sceneDescription.ts';
-import { type ClientProps, client, programClient } from '../../../scene/shapes/client.ts';
-import { type DiscProps, disc } from '../../../scene/shapes/disc.ts';
-import { logs } from '../../../scene/shapes/logs.ts';
-import { requestList } from '../../../scene/shapes/requestList.ts';
-import { formatAddress, parseAddress } from '../../../simulation/kernel/addresses.ts';
-import { getProcess } from '../../../simulation/kernel/processLookup.ts';
-import { msToMicros } from '../../../simulation/kernel/time.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
-import { findProgramId } from '../../../simulation/programs/protocol.ts';
-import { listPairs } from '../../../simulation/scenarios/cutPartition.ts';
+} from '#engine/scene/sceneDescription.ts';
+import { type ClientProps, client, programClient } from '#engine/scene/shapes/client.ts';
+import { type DiscProps, disc } from '#engine/scene/shapes/disc.ts';
+import { logs } from '#engine/scene/shapes/logs.ts';
+import { requestList } from '#engine/scene/shapes/requestList.ts';
+import { formatAddress, parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { findProgramId } from '#engine/simulation/programs/protocol.ts';
+import { listPairs } from '#engine/simulation/scenarios/cutPartition.ts';
 import {
   describePartitionSide,
   describeProcessStatus,
   getAddressesOfKind,
   getDisplayName,
-} from '../../shared/picture/sceneHelpers.ts';
-import { getSettingNotices } from '../../shared/picture/settingNotices.ts';
+} from '../../common/picture/sceneHelpers.ts';
+import { getSettingNotices } from '../../common/picture/settingNotices.ts';
 import { formatRaftMessage } from '../explanations/messageSummaries.ts';
 import { getContinent } from '../model/geography.ts';
 import { findLatestConfiguration, listMembers } from '../model/protocol/clusterStatus.ts';

@@ -1,4 +1,4 @@
-import type { Choice } from '../../../curriculum/choice.ts';
+import type { Choice } from '#engine/curriculum/choice.ts';
 import type { ReplicatedQueuePresetId } from '../library/index.ts';
 import { duplicateJobs, lostJobs, staleReads } from './evidence.ts';
 

@@ -1,5 +1,5 @@
-import { getProcesses } from '../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { Term } from '../model/protocol/index.ts';
 import { isUpToDate, type Log, lastIndexOfTermAtMost, termAt } from '../model/protocol/log.ts';
 import type { RaftProcess, RaftView } from '../model/types.ts';

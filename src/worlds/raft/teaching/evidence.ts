@@ -1,4 +1,4 @@
-import type { Evidence } from '../../../scene/result/evidence.ts';
+import type { Evidence } from '#engine/scene/result/evidence.ts';
 import type { ReplicatedQueuePresetId } from '../library/index.ts';
 
 const ROLES = ['crash', 'down', 'pause', 'partition', 'linkFault', 'follower', 'candidate', 'leader'];

@@ -1,6 +1,6 @@
-import { type Goal, whenIdle } from '../../../curriculum/goal.ts';
-import { formatMs } from '../../../format/duration.ts';
-import { formatCounted } from '../../../format/format.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { type Goal, whenIdle } from '#engine/curriculum/goal.ts';
 
 const server1Leads = { atMs: 20, do: 'elect', target: 'server-1' };
 

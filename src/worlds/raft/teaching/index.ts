@@ -1,4 +1,4 @@
-import type { Lesson } from '../../../curriculum/lesson.ts';
+import type { Lesson } from '#engine/curriculum/lesson.ts';
 
 /** Workshop 4. */
 export const lesson: Lesson = {

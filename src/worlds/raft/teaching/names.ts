@@ -1,4 +1,4 @@
-import type { NamePair } from '../../../curriculum/lesson.ts';
+import type { NamePair } from '#engine/curriculum/lesson.ts';
 
 /** Maps our terms to those of the Raft paper (Ongaro and Ousterhout 2014, Figure 2) and the dissertation. */
 export const names: readonly NamePair[] = [

@@ -1,6 +1,6 @@
-import { group, type LayoutGroup, type SceneContext, type SceneDescription } from '../../../scene/sceneDescription.ts';
-import { getProcess, getProcesses } from '../../../simulation/kernel/processLookup.ts';
-import { getAddressesOfKind } from '../../shared/picture/sceneHelpers.ts';
+import { group, type LayoutGroup, type SceneContext, type SceneDescription } from '#engine/scene/sceneDescription.ts';
+import { getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import { getAddressesOfKind } from '../../common/picture/sceneHelpers.ts';
 import { listMembers } from '../model/protocol/clusterStatus.ts';
 import { getMajoritySize } from '../model/protocol/index.ts';
 import { entriesFrom, type Log, matches } from '../model/protocol/log.ts';

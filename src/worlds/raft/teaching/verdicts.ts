@@ -4,7 +4,7 @@ import {
   type VerdictFix,
   type Verdicts,
   type VerdictsOf,
-} from '../../../curriculum/verdict.ts';
+} from '#engine/curriculum/verdict.ts';
 import { fixTexts } from '../explanations/failures/fixTexts.ts';
 import type { ReplicatedQueuePresetId } from '../library/index.ts';
 import {

@@ -1,9 +1,9 @@
-import { getHighlightStyles } from '../../../scene/highlightStyle.ts';
-import type { Painter } from '../../../scene/painter.ts';
-import type { Box } from '../../../scene/parts/box.ts';
-import type { Tone } from '../../../scene/scene.ts';
-import type { Shape } from '../../../scene/sceneDescription.ts';
-import { drawCell, drawRowName, NAME_WIDTH } from '../../../scene/shapes/logs.ts';
+import { getHighlightStyles } from '#engine/scene/highlightStyle.ts';
+import type { Painter } from '#engine/scene/painter.ts';
+import type { Box } from '#engine/scene/parts/box.ts';
+import type { Tone } from '#engine/scene/scene.ts';
+import type { Shape } from '#engine/scene/sceneDescription.ts';
+import { drawCell, drawRowName, NAME_WIDTH } from '#engine/scene/shapes/logs.ts';
 
 /** A server's part in an election: "no", because "term 3 is newer than 2". */
 export type VoteCell = { readonly answer: string; readonly reason?: string | undefined; readonly tone: Tone };

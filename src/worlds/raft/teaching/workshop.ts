@@ -1,5 +1,5 @@
-import { createShortPlaygroundStep, PLAYGROUND_AS_HOMEWORK } from '../../../curriculum/playgroundStep.ts';
-import type { WorkshopContent } from '../../../curriculum/workshop.ts';
+import { createShortPlaygroundStep, PLAYGROUND_AS_HOMEWORK } from '#engine/curriculum/playgroundStep.ts';
+import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
 import type { ReplicatedQueuePresetId } from '../library/index.ts';
 import { playgrounds } from '../picture/playground.ts';
 import { challenge } from './challenge.ts';

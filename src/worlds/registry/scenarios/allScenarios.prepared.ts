@@ -1,5 +1,5 @@
-import { concepts } from '../../../curriculum/reference/concepts.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import { concepts } from '#engine/curriculum/reference/concepts.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { library } from '../library.ts';
 import { isListed, worldIndex } from '../worldIndex.ts';
 import { HEADLINES } from './everydayQuestions.ts';

@@ -1,7 +1,7 @@
-import type { WorkshopContent } from '../../../curriculum/workshop.ts';
-import { workshop as distribution } from '../../distribution/teaching/workshop.ts';
+import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
 import { workshop as leaderElection } from '../../leader-election/teaching/workshop.ts';
-import { workshop as replicatedQueue } from '../../replicated-queue/teaching/workshop.ts';
+import { workshop as distribution } from '../../load-balancing/teaching/workshop.ts';
+import { workshop as replicatedQueue } from '../../raft/teaching/workshop.ts';
 import { workshop as sharedState } from '../../shared-state/teaching/workshop.ts';
 import { workshop as streams } from '../../streams/teaching/workshop.ts';
 import { workshop as workQueue } from '../../work-queue/teaching/workshop.ts';

@@ -1,7 +1,7 @@
-import type { StageId } from '../../../curriculum/lesson.ts';
-import { getLessonPath } from '../../../curriculum/lessonPath.ts';
-import { getStepIds } from '../../../curriculum/step.ts';
-import { STAGE_PRESETS } from '../../../simulation/scenarios/migrations/stagePresets.ts';
+import type { StageId } from '#engine/curriculum/lesson.ts';
+import { getLessonPath } from '#engine/curriculum/lessonPath.ts';
+import { getStepIds } from '#engine/curriculum/step.ts';
+import { STAGE_PRESETS } from '#engine/simulation/scenarios/migrations/stagePresets.ts';
 import { getForWorld } from '../ids.ts';
 import { lessons } from '../lessons.ts';
 import { workshopContents } from './contents.ts';

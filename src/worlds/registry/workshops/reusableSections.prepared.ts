@@ -1,5 +1,5 @@
-import { getLessonPath } from '../../../curriculum/lessonPath.ts';
-import { listSections, type Section } from '../../../curriculum/stepSections.ts';
+import { getLessonPath } from '#engine/curriculum/lessonPath.ts';
+import { listSections, type Section } from '#engine/curriculum/stepSections.ts';
 import { getForWorld } from '../ids.ts';
 import { lessons } from '../lessons.ts';
 import { workshopContents } from './contents.ts';

@@ -1,4 +1,4 @@
-import type { WorkshopContent } from '../../../curriculum/workshop.ts';
+import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
 import { getForWorld } from '../ids.ts';
 import { lessons } from '../lessons.ts';
 import { workshopContents } from './contents.ts';

@@ -1,5 +1,5 @@
-import { getLessonPath } from '../../../curriculum/lessonPath.ts';
-import { getTextFields } from '../../../curriculum/step.ts';
+import { getLessonPath } from '#engine/curriculum/lessonPath.ts';
+import { getTextFields } from '#engine/curriculum/step.ts';
 import { workshopContents } from './contents.ts';
 
 /*

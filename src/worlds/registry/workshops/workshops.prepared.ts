@@ -1,9 +1,9 @@
-import type { Lesson, StageId } from '../../../curriculum/lesson.ts';
-import { getLessonPath, isFinalStep } from '../../../curriculum/lessonPath.ts';
-import { getStages } from '../../../curriculum/stages.ts';
-import { getStepIds, type Step } from '../../../curriculum/step.ts';
-import { sumBy } from '../../../utils/math.ts';
-import { capitalize } from '../../../utils/text.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { capitalize } from '#common/utils/text.ts';
+import type { Lesson, StageId } from '#engine/curriculum/lesson.ts';
+import { getLessonPath, isFinalStep } from '#engine/curriculum/lessonPath.ts';
+import { getStages } from '#engine/curriculum/stages.ts';
+import { getStepIds, type Step } from '#engine/curriculum/step.ts';
 import { getForWorld, type WorldId } from '../ids.ts';
 import { lessons } from '../lessons.ts';
 import { workshopContents } from './contents.ts';

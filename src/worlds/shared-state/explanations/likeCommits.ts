@@ -1,5 +1,5 @@
-import type { EntryIndex } from '../../../narration/entryIndex.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
+import type { EntryIndex } from '#engine/narration/entryIndex.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { DATABASE } from '../model/protocol/constants.ts';
 import type { Entry, SharedState } from '../model/types.ts';
 

@@ -1,5 +1,5 @@
-import { withDisplayNames } from '../../../simulation/scenarios/names.ts';
-import { capitalize } from '../../../utils/text.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
 import { isCounting, type Params } from '../model/parameters.ts';
 import { processes } from '../model/processes.ts';
 import type { ErrorCode, SharedStateMessage } from '../model/protocol/messages.ts';

@@ -1,5 +1,5 @@
-import type { StepContext, StepRules } from '../../../narration/stepRules.ts';
-import { SHARED_BOOKKEEPING_FIELDS, SHARED_COUNTERS } from '../../shared/explanations/steps.ts';
+import type { StepContext, StepRules } from '#engine/narration/stepRules.ts';
+import { SHARED_BOOKKEEPING_FIELDS, SHARED_COUNTERS } from '../../common/explanations/steps.ts';
 import type { Entry, SharedState } from '../model/types.ts';
 
 function findStatementReason(

@@ -1,4 +1,4 @@
-import { unlimitedJobsFrom } from '../../../simulation/scenarios/preset.ts';
+import { unlimitedJobsFrom } from '#engine/simulation/scenarios/preset.ts';
 import { exactly, type SharedStatePreset, sharedStateScenario, violatesOnly } from './define.ts';
 
 export const twoClaimOne = sharedStateScenario('two-claim-one', {

@@ -1,4 +1,4 @@
-import { expectBySide } from '../../../simulation/scenarios/preset.ts';
+import { expectBySide } from '#engine/simulation/scenarios/preset.ts';
 import { type SharedStatePreset, sharedStateScenario, violatesUntilFixed } from './define.ts';
 
 const READ_AFTER_WRITE = {

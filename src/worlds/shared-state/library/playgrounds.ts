@@ -1,4 +1,4 @@
-import { playgroundScenario } from '../../../simulation/scenarios/preset.ts';
+import { playgroundScenario } from '#engine/simulation/scenarios/preset.ts';
 import type { SharedState } from '../model/types.ts';
 
 const claims = playgroundScenario<SharedState>('shared-state', 'sandbox-database', {

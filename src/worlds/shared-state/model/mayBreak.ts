@@ -1,4 +1,4 @@
-import type { MayBreak } from '../../../simulation/scenarios/mayBreak.ts';
+import type { MayBreak } from '#engine/simulation/scenarios/mayBreak.ts';
 import type { SharedState } from './types.ts';
 
 const MAY_REPEAT = ['eachJobTakesEffectOnce'];

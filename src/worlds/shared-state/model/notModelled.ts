@@ -1,4 +1,4 @@
-import type { Limitation } from '../../../simulation/scenarios/types.ts';
+import type { Limitation } from '#engine/simulation/scenarios/types.ts';
 
 /** What the shared-state world leaves out, and what real databases do instead. */
 export const notModelled: readonly Limitation[] = [

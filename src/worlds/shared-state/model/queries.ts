@@ -1,6 +1,6 @@
-import { getProcess } from '../../../simulation/kernel/processLookup.ts';
-import type { Address, ProcessOf, ProcessView } from '../../../simulation/kernel/types.ts';
-import { BROKER } from '../../shared/model/addresses.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address, ProcessOf, ProcessView } from '#engine/simulation/kernel/types.ts';
+import { BROKER } from '../../common/model/addresses.ts';
 import { allowsFailover } from './parameters.ts';
 import { DATABASE, INITIAL_COUNTER, RELAY, WEB_APP, WORKER } from './protocol/constants.ts';
 import { INITIAL_TABLES } from './protocol/database.ts';

@@ -1,5 +1,5 @@
-import type { Address } from '../../../simulation/kernel/types.ts';
-import type { Metric } from '../../../simulation/metrics/metric.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import type { Metric } from '#engine/simulation/metrics/metric.ts';
 import type { RowStatement, StatementResult, TableName } from './sql/statement.ts';
 import type { Entry, SharedState } from './types.ts';
 

@@ -1,5 +1,5 @@
-import type { Address, CommandOf } from '../../../simulation/kernel/types.ts';
-import type { StageAction } from '../../../simulation/scenarios/types.ts';
+import type { Address, CommandOf } from '#engine/simulation/kernel/types.ts';
+import type { StageAction } from '#engine/simulation/scenarios/types.ts';
 import { allowsFailover, hasRestartPolicy, MAX_APPS, type Params } from './parameters.ts';
 import { isTerminated } from './protocol/app.ts';
 import { RELAY, WEB_APP, WORKER } from './protocol/constants.ts';

@@ -1,6 +1,6 @@
-import type { Tone } from '../../../scene/scene.ts';
-import type { AccessAppearance } from '../../../scene/shapes/rowDetail.ts';
-import type { Label } from '../../../scene/shapes/rowParts.ts';
+import type { Tone } from '#engine/scene/scene.ts';
+import type { AccessAppearance } from '#engine/scene/shapes/rowDetail.ts';
+import type { Label } from '#engine/scene/shapes/rowParts.ts';
 import { type CounterCommit, type CounterCommits, counterCommits } from '../model/metrics/counterCommits.ts';
 import { type UncommittedWrites, uncommittedWrites } from '../model/metrics/stageHistory.ts';
 import { hasRestartPolicy } from '../model/parameters.ts';

@@ -1,6 +1,6 @@
-import type { SceneContext } from '../../../scene/sceneDescription.ts';
-import { parseAddress } from '../../../simulation/kernel/addresses.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
+import type { SceneContext } from '#engine/scene/sceneDescription.ts';
+import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { type PhotoRead, type PhotoReads, photoReads } from '../model/metrics/photoReads.ts';
 import { type SharedStateTotals, sharedStateTotals } from '../model/metrics/totals.ts';
 import { RELAY, WEB_APP, WORKER } from '../model/protocol/constants.ts';

@@ -1,17 +1,17 @@
-import { formatCounted } from '../../../format/format.ts';
-import type { NodeDescription } from '../../../scene/sceneDescription.ts';
-import type { Label } from '../../../scene/shapes/rowParts.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
-import { applyTerms } from '../../../simulation/scenarios/terms.ts';
-import { capitalize } from '../../../utils/text.ts';
-import { BROKER, RESULT_STORE } from '../../shared/model/addresses.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { capitalize } from '#common/utils/text.ts';
+import type { NodeDescription } from '#engine/scene/sceneDescription.ts';
+import type { Label } from '#engine/scene/shapes/rowParts.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
+import { BROKER, RESULT_STORE } from '../../common/model/addresses.ts';
 import {
   describeProcessStatus,
   formatAlbumJobs,
   formatJobIds,
   getAlbumContents,
   getDisplayName,
-} from '../../shared/picture/sceneHelpers.ts';
+} from '../../common/picture/sceneHelpers.ts';
 import { hasReplica, hasRestartPolicy, sendsEmails } from '../model/parameters.ts';
 import { DATABASE } from '../model/protocol/constants.ts';
 import { getAppProps } from './appProps.ts';

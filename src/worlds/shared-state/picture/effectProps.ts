@@ -1,10 +1,10 @@
-import { formatCounted } from '../../../format/format.ts';
-import type { EmailAppearance, MailboxProps } from '../../../scene/shapes/mailbox.ts';
-import type { ResultStackProps } from '../../../scene/shapes/resultStack.ts';
-import type { Label } from '../../../scene/shapes/rowParts.ts';
-import { getDataOrDisk, getProcess } from '../../../simulation/kernel/processLookup.ts';
-import { RESULT_STORE } from '../../shared/model/addresses.ts';
-import { EMPTY_RESULT_STORE } from '../../shared/model/resultStore.ts';
+import { formatCounted } from '#common/format/format.ts';
+import type { EmailAppearance, MailboxProps } from '#engine/scene/shapes/mailbox.ts';
+import type { ResultStackProps } from '#engine/scene/shapes/resultStack.ts';
+import type { Label } from '#engine/scene/shapes/rowParts.ts';
+import { getDataOrDisk, getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import { RESULT_STORE } from '../../common/model/addresses.ts';
+import { EMPTY_RESULT_STORE } from '../../common/model/resultStore.ts';
 import { type Context, getAppHue, getAppName, getTotals } from './context.ts';
 
 /* The result store, where each repeat of an effect is drawn as a thing of its own. */

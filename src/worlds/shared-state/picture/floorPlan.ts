@@ -1,6 +1,6 @@
-import { type Box, centredBox, getCentre } from '../../../scene/parts/box.ts';
-import { splitBox, trimBox, trimTop } from '../../../scene/shapes/rowParts.ts';
-import { clamp, sum } from '../../../utils/math.ts';
+import { clamp, sum } from '#common/utils/math.ts';
+import { type Box, centredBox, getCentre } from '#engine/scene/parts/box.ts';
+import { splitBox, trimBox, trimTop } from '#engine/scene/shapes/rowParts.ts';
 
 /* Divides the stage between the apps and the stores. All lengths are in layout units. */
 

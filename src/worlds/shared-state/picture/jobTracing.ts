@@ -1,7 +1,7 @@
-import type { Span } from '../../../scene/jobTrace.ts';
-import type { JobTracer, JobTracing } from '../../../scene/jobTracer.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
-import { BROKER } from '../../shared/model/addresses.ts';
+import type { Span } from '#engine/scene/jobTrace.ts';
+import type { JobTracer, JobTracing } from '#engine/scene/jobTracer.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { BROKER } from '../../common/model/addresses.ts';
 import {
   beginAttempt,
   beginSave,
@@ -11,7 +11,7 @@ import {
   traceDrop,
   traceSharedFact,
   waitSpan,
-} from '../../shared/picture/jobSpans.ts';
+} from '../../common/picture/jobSpans.ts';
 import { type SharedStateTotals, sharedStateTotals } from '../model/metrics/totals.ts';
 import type { Params } from '../model/parameters.ts';
 import { formatCall } from '../model/sql/formatCall.ts';

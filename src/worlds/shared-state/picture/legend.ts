@@ -1,4 +1,4 @@
-import type { LegendEntry, MessageAppearance } from '../../../scene/scene.ts';
+import type { LegendEntry, MessageAppearance } from '#engine/scene/scene.ts';
 import { sendsEmails } from '../model/parameters.ts';
 import { PROGRAMS, selectProgram } from '../model/protocol/programs.ts';
 import { getApps } from '../model/queries.ts';

@@ -1,7 +1,7 @@
-import type { ProgramLine } from '../../../scene/shapes/program.ts';
-import type { Label } from '../../../scene/shapes/rowParts.ts';
-import { getProcess } from '../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
+import type { ProgramLine } from '#engine/scene/shapes/program.ts';
+import type { Label } from '#engine/scene/shapes/rowParts.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { LikeRetry } from '../model/metrics/likeRetries.ts';
 import type { PhotoRead } from '../model/metrics/photoReads.ts';
 import { type AppSnapshot, type AppSnapshots, appSnapshots } from '../model/metrics/stageHistory.ts';

@@ -1,11 +1,11 @@
-import type { LaneDescription, LaneStatus } from '../../../scene/spaceTime/laneWorld.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
+import type { LaneDescription, LaneStatus } from '#engine/scene/spaceTime/laneWorld.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import {
   ANSWER_LEGEND_ENTRY,
   getWorkingStatus,
   JOB_LEGEND_ENTRY,
   shortName,
-} from '../../shared/picture/laneHelpers.ts';
+} from '../../common/picture/laneHelpers.ts';
 import { sendsEmails } from '../model/parameters.ts';
 import type { AppData } from '../model/protocol/app.ts';
 import { PROGRAMS } from '../model/protocol/programs.ts';

@@ -1,14 +1,14 @@
-import type { GaugeSpan } from '../../../scene/painter.ts';
-import { type Badge, EYE_ICON, NO_ENTRY_ICON } from '../../../scene/shapes/badge.ts';
+import type { GaugeSpan } from '#engine/scene/painter.ts';
+import { type Badge, EYE_ICON, NO_ENTRY_ICON } from '#engine/scene/shapes/badge.ts';
 import type {
   CounterCopy,
   ReplicatedCounterProps,
   ReplicatedTableProps,
-} from '../../../scene/shapes/replicatedStore.ts';
-import type { Colour, Label } from '../../../scene/shapes/rowParts.ts';
-import type { RowAppearance } from '../../../scene/shapes/rowStore.ts';
-import { getProcess } from '../../../simulation/kernel/processLookup.ts';
-import { getTimerProgress } from '../../shared/picture/sceneHelpers.ts';
+} from '#engine/scene/shapes/replicatedStore.ts';
+import type { Colour, Label } from '#engine/scene/shapes/rowParts.ts';
+import type { RowAppearance } from '#engine/scene/shapes/rowStore.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import { getTimerProgress } from '../../common/picture/sceneHelpers.ts';
 import { type CounterCommits, counterCommits } from '../model/metrics/counterCommits.ts';
 import type { PhotoRead } from '../model/metrics/photoReads.ts';
 import { DATABASE, INITIAL_COUNTER, WORKER } from '../model/protocol/constants.ts';

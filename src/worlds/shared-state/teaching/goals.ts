@@ -1,4 +1,4 @@
-import type { Goal, MissReason } from '../../../curriculum/goal.ts';
+import type { Goal, MissReason } from '#engine/curriculum/goal.ts';
 
 /** One upload has arrived, and every app waits for its next step. */
 const BY_HAND = { parameters: { byHand: true, itemCount: 1 }, script: [], opensAtMs: 5_500, untilMs: 60_000, speed: 1 };

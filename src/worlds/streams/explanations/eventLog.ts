@@ -1,10 +1,10 @@
-import { formatExactMs } from '../../../format/duration.ts';
-import { formatCounted, formatNumber } from '../../../format/format.ts';
-import { createKernelEntryFormatter, createSentence, type DroppedMessage } from '../../../narration/kernelSentences.ts';
-import { formatOrdinal } from '../../../narration/wording.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
-import { withDisplayNames } from '../../../simulation/scenarios/names.ts';
-import type { Sentence } from '../../../simulation/scenarios/types.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import { formatCounted, formatNumber } from '#common/format/format.ts';
+import { createKernelEntryFormatter, createSentence, type DroppedMessage } from '#engine/narration/kernelSentences.ts';
+import { formatOrdinal } from '#engine/narration/wording.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import type { Sentence } from '#engine/simulation/scenarios/types.ts';
 import { streamsParameters } from '../model/parameters.ts';
 import { processes } from '../model/processes.ts';
 import type { RebalanceReason, RemovalReason, RevocationReason } from '../model/protocol/facts.ts';

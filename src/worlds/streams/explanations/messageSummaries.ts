@@ -1,4 +1,4 @@
-import { capitalize } from '../../../utils/text.ts';
+import { capitalize } from '#common/utils/text.ts';
 import type { StreamsMessage } from '../model/protocol/messages.ts';
 import { formatOffsets, formatPartitions, formatRecords } from './wording.ts';
 

@@ -1,5 +1,5 @@
-import type { StepRules } from '../../../narration/stepRules.ts';
-import { SHARED_BOOKKEEPING_FIELDS, SHARED_COUNTERS } from '../../shared/explanations/steps.ts';
+import type { StepRules } from '#engine/narration/stepRules.ts';
+import { SHARED_BOOKKEEPING_FIELDS, SHARED_COUNTERS } from '../../common/explanations/steps.ts';
 import { formatPartition } from '../model/protocol/records.ts';
 import type { Streams } from '../model/types.ts';
 

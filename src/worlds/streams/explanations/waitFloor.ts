@@ -1,4 +1,4 @@
-import type { Parameters } from '../../../simulation/kernel/types.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
 import { getRoundTripMs } from '../model/parameters.ts';
 import { REQUEST_TIMEOUT_MS } from '../model/protocol/constants.ts';
 

@@ -1,5 +1,5 @@
-import { formatJobs } from '../../../narration/wording.ts';
-import { formatList } from '../../../utils/text.ts';
+import { formatList } from '#common/utils/text.ts';
+import { formatJobs } from '#engine/narration/wording.ts';
 import { TEACHING_PARTITIONS } from '../model/parameters.ts';
 import { formatPartition, type Partition, type PartitionOffset, RETRY_TOPIC } from '../model/protocol/records.ts';
 

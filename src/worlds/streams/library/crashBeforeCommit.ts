@@ -1,5 +1,5 @@
-import { formatMsInWords } from '../../../format/duration.ts';
-import { inWords } from '../../../format/inWords.ts';
+import { formatMsInWords } from '#common/format/duration.ts';
+import { inWords } from '#common/format/inWords.ts';
 import { breaksOnly, exactly, streamsScenario } from './define.ts';
 
 const COMMIT_MS = 5_000;

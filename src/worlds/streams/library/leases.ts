@@ -1,4 +1,4 @@
-import { getVendorDefault } from '../../../vendors/lookup.ts';
+import { getVendorDefault } from '#engine/vendors/lookup.ts';
 import { streamsScenario } from './define.ts';
 
 export const leaseStolen = streamsScenario('lease-stolen', {

@@ -1,4 +1,4 @@
-import { playgroundScenario } from '../../../simulation/scenarios/preset.ts';
+import { playgroundScenario } from '#engine/simulation/scenarios/preset.ts';
 import type { Streams } from '../model/types.ts';
 
 const consumerGroup = playgroundScenario<Streams>('streams', 'sandbox-stream', {

@@ -1,4 +1,4 @@
-import { formatMsInWords } from '../../../format/duration.ts';
+import { formatMsInWords } from '#common/format/duration.ts';
 import { breaksOnly, exactly, streamsScenario } from './define.ts';
 
 const DOWN_MS = 8_000;

@@ -1,6 +1,6 @@
-import { formatMsInWords } from '../../../format/duration.ts';
-import { inWords } from '../../../format/inWords.ts';
-import { capitalize } from '../../../utils/text.ts';
+import { formatMsInWords } from '#common/format/duration.ts';
+import { inWords } from '#common/format/inWords.ts';
+import { capitalize } from '#common/utils/text.ts';
 import { breaksOnly, exactly, streamsScenario } from './define.ts';
 
 const CONSUMERS = 3;

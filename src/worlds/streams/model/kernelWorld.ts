@@ -1,4 +1,5 @@
-import { msToMicros } from '../../../simulation/kernel/time.ts';
+import { clamp } from '#common/utils/math.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type {
   Address,
   Command,
@@ -6,9 +7,8 @@ import type {
   CommandOutcome,
   KernelWorld,
   LinkConditions,
-} from '../../../simulation/kernel/types.ts';
-import { createProcessResolver } from '../../../simulation/scenarios/processes.ts';
-import { clamp } from '../../../utils/math.ts';
+} from '#engine/simulation/kernel/types.ts';
+import { createProcessResolver } from '#engine/simulation/scenarios/processes.ts';
 import { streamsParameters } from './parameters.ts';
 import { processes } from './processes.ts';
 import { getLog } from './protocol/broker.ts';

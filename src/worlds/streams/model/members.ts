@@ -1,5 +1,5 @@
-import { getProcess } from '../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { usesLeases } from './parameters.ts';
 import type { Member } from './protocol/coordinator.ts';
 import { getGroup } from './queries.ts';

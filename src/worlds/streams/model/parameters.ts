@@ -1,4 +1,4 @@
-import { DAY_MS, HOUR_MS, MAX_JOB_MS } from '../../../simulation/scenarios/commands.ts';
+import { DAY_MS, HOUR_MS, MAX_JOB_MS } from '#engine/simulation/scenarios/commands.ts';
 import {
   choice,
   count,
@@ -7,11 +7,11 @@ import {
   numbers,
   off,
   type ParamsOf,
-} from '../../../simulation/scenarios/parameterBuilder.ts';
-import type { ParameterDescription } from '../../../simulation/scenarios/types.ts';
-import { arrivalParameters } from '../../shared/model/arrivalParameters.ts';
-import { plainJobsParameter } from '../../shared/model/plainJobs.ts';
-import { MAX_POISON_ID, MAX_POISON_ITEMS } from '../../shared/model/poison.ts';
+} from '#engine/simulation/scenarios/parameterBuilder.ts';
+import type { ParameterDescription } from '#engine/simulation/scenarios/types.ts';
+import { arrivalParameters } from '../../common/model/arrivalParameters.ts';
+import { plainJobsParameter } from '../../common/model/plainJobs.ts';
+import { MAX_POISON_ID, MAX_POISON_ITEMS } from '../../common/model/poison.ts';
 
 /** The most partitions that the lessons use, and the end of the slider. */
 export const TEACHING_PARTITIONS = 6;

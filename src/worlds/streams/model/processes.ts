@@ -1,7 +1,7 @@
-import type { ProcessDescription } from '../../../simulation/scenarios/types.ts';
-import { createFixedProducer } from '../../shared/model/fixedProducer.ts';
-import { getStoreName } from '../../shared/model/plainJobs.ts';
-import { resultStore } from '../../shared/model/resultStore.machine.ts';
+import type { ProcessDescription } from '#engine/simulation/scenarios/types.ts';
+import { createFixedProducer } from '../../common/model/fixedProducer.ts';
+import { getStoreName } from '../../common/model/plainJobs.ts';
+import { resultStore } from '../../common/model/resultStore.machine.ts';
 import type { Params } from './parameters.ts';
 import { broker } from './protocol/broker.machine.ts';
 import { REQUEST_TIMEOUT_MS } from './protocol/constants.ts';

@@ -1,6 +1,6 @@
-import { getProcess, getProcesses } from '../../../simulation/kernel/processLookup.ts';
-import type { ProcessOf } from '../../../simulation/kernel/types.ts';
-import { BROKER } from '../../shared/model/addresses.ts';
+import { getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { ProcessOf } from '#engine/simulation/kernel/types.ts';
+import { BROKER } from '../../common/model/addresses.ts';
 import { type BrokerDisk, EMPTY_TOPICS, getLog } from './protocol/broker.ts';
 import { COORDINATOR } from './protocol/constants.ts';
 import { type Group, getCommittedOffset, NEW_COORDINATOR } from './protocol/coordinator.ts';

@@ -1,8 +1,8 @@
-import { type ChunkedVector, emptyVector } from '../../../simulation/kernel/chunkedVector.ts';
-import { emptyDeque, type PersistentDeque } from '../../../simulation/kernel/persistentDeque.ts';
-import { emptyMap, type PersistentMap } from '../../../simulation/kernel/persistentMap.ts';
-import type { Address, Fold, Micros } from '../../../simulation/kernel/types.ts';
-import { BROKER } from '../../shared/model/addresses.ts';
+import { type ChunkedVector, emptyVector } from '#engine/simulation/kernel/chunkedVector.ts';
+import { emptyDeque, type PersistentDeque } from '#engine/simulation/kernel/persistentDeque.ts';
+import { emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
+import type { Address, Fold, Micros } from '#engine/simulation/kernel/types.ts';
+import { BROKER } from '../../common/model/addresses.ts';
 import { getLog } from './protocol/broker.ts';
 import { getCommittedOffset } from './protocol/coordinator.ts';
 import type { OffsetChange } from './protocol/facts.ts';

@@ -1,4 +1,4 @@
-import type { Terms } from '../../../simulation/scenarios/types.ts';
+import type { Terms } from '#engine/simulation/scenarios/types.ts';
 import { type Params, usesLeases } from './parameters.ts';
 
 /** The words that Event Hubs and Kinesis share. */

@@ -1,8 +1,8 @@
-import { formatMsInWords } from '../../../format/duration.ts';
-import { getProcess } from '../../../simulation/kernel/processLookup.ts';
-import type { StageAction } from '../../../simulation/scenarios/types.ts';
-import { deployAction } from '../../shared/model/plannedStop.ts';
-import { poisonNextJob } from '../../shared/model/poison.ts';
+import { formatMsInWords } from '#common/format/duration.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { StageAction } from '#engine/simulation/scenarios/types.ts';
+import { deployAction } from '../../common/model/plannedStop.ts';
+import { poisonNextJob } from '../../common/model/poison.ts';
 import { MAX_CONSUMERS } from './parameters.ts';
 import { getDownConsumers, getGroup, getLiveConsumers, getStoppableConsumers } from './queries.ts';
 import type { Streams, View } from './types.ts';

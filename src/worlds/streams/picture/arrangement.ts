@@ -1,6 +1,7 @@
-import { getElbowRoute, place, placeOne } from '../../../scene/arranging.ts';
-import { sCurve } from '../../../scene/edges.ts';
-import { type Box, getCentre, type Point } from '../../../scene/parts/box.ts';
+import { clamp } from '#common/utils/math.ts';
+import { getElbowRoute, place, placeOne } from '#engine/scene/arranging.ts';
+import { sCurve } from '#engine/scene/edges.ts';
+import { type Box, getCentre, type Point } from '#engine/scene/parts/box.ts';
 import {
   type Arrangement,
   type Curve,
@@ -8,16 +9,15 @@ import {
   type MessageRoute,
   type PlacedGroup,
   type Placement,
-} from '../../../scene/sceneDescription.ts';
-import { chevron, inlineChevron } from '../../../scene/shapes/chevron.ts';
-import { consumer, consumerGroup } from '../../../scene/shapes/consumerGroup.ts';
-import { getTileBoxes, partitionGrid } from '../../../scene/shapes/partitionGrid.ts';
-import { tally } from '../../../scene/shapes/tally.ts';
-import { getRowBoxes, type Port, type TopicProps, topic } from '../../../scene/shapes/topic.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
-import { clamp } from '../../../utils/math.ts';
-import { BROKER, RESULT_STORE } from '../../shared/model/addresses.ts';
-import { getAddressesOfKind } from '../../shared/picture/sceneHelpers.ts';
+} from '#engine/scene/sceneDescription.ts';
+import { chevron, inlineChevron } from '#engine/scene/shapes/chevron.ts';
+import { consumer, consumerGroup } from '#engine/scene/shapes/consumerGroup.ts';
+import { getTileBoxes, partitionGrid } from '#engine/scene/shapes/partitionGrid.ts';
+import { tally } from '#engine/scene/shapes/tally.ts';
+import { getRowBoxes, type Port, type TopicProps, topic } from '#engine/scene/shapes/topic.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { BROKER, RESULT_STORE } from '../../common/model/addresses.ts';
+import { getAddressesOfKind } from '../../common/picture/sceneHelpers.ts';
 import { COORDINATOR } from '../model/protocol/constants.ts';
 import { listPartitions, type Partition, RETRY_TOPIC } from '../model/protocol/records.ts';
 import { getTopics } from '../model/queries.ts';

@@ -1,18 +1,18 @@
-import { formatCounted } from '../../../format/format.ts';
-import type { NodeDescription } from '../../../scene/sceneDescription.ts';
-import { formatAddress } from '../../../simulation/kernel/addresses.ts';
-import { getProcess } from '../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
-import { capitalize } from '../../../utils/text.ts';
-import { BROKER, RESULT_STORE } from '../../shared/model/addresses.ts';
-import { getStoreName } from '../../shared/model/plainJobs.ts';
-import { getAlbumPile, toAlbumNote } from '../../shared/picture/album.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { capitalize } from '#common/utils/text.ts';
+import type { NodeDescription } from '#engine/scene/sceneDescription.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { BROKER, RESULT_STORE } from '../../common/model/addresses.ts';
+import { getStoreName } from '../../common/model/plainJobs.ts';
+import { getAlbumPile, toAlbumNote } from '../../common/picture/album.ts';
 import {
   describeProcessStatus,
   formatAlbumJobs,
   formatJobIds,
   getDisplayName,
-} from '../../shared/picture/sceneHelpers.ts';
+} from '../../common/picture/sceneHelpers.ts';
 import { usesLeases } from '../model/parameters.ts';
 import { COORDINATOR } from '../model/protocol/constants.ts';
 import { getCommittedOffset } from '../model/protocol/coordinator.ts';

@@ -1,6 +1,6 @@
-import { getDataOrDisk, getProcess } from '../../../simulation/kernel/processLookup.ts';
-import { RESULT_STORE } from '../../shared/model/addresses.ts';
-import { EMPTY_RESULT_STORE } from '../../shared/model/resultStore.ts';
+import { getDataOrDisk, getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import { RESULT_STORE } from '../../common/model/addresses.ts';
+import { EMPTY_RESULT_STORE } from '../../common/model/resultStore.ts';
 import { getLog } from '../model/protocol/broker.ts';
 import { COORDINATOR } from '../model/protocol/constants.ts';
 import { findOwner, getCommittedOffset } from '../model/protocol/coordinator.ts';

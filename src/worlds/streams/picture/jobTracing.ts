@@ -1,6 +1,6 @@
-import type { JobTracer, JobTracing } from '../../../scene/jobTracer.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
-import { BROKER } from '../../shared/model/addresses.ts';
+import type { JobTracer, JobTracing } from '#engine/scene/jobTracer.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { BROKER } from '../../common/model/addresses.ts';
 import {
   beginAttempt,
   beginSave,
@@ -9,7 +9,7 @@ import {
   traceDrop,
   traceSharedFact,
   waitSpan,
-} from '../../shared/picture/jobSpans.ts';
+} from '../../common/picture/jobSpans.ts';
 import { type StreamsTotals, streamsTotals } from '../model/metrics/totals.ts';
 import { usesLeases } from '../model/parameters.ts';
 import type { OffsetChange } from '../model/protocol/facts.ts';

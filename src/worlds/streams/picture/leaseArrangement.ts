@@ -1,4 +1,4 @@
-import { formatExactMs } from '../../../format/duration.ts';
+import { formatExactMs } from '#common/format/duration.ts';
 import {
   fitsFullText,
   getCutOffFaults,
@@ -6,16 +6,16 @@ import {
   placeOne,
   placeTallies,
   type TallyItem,
-} from '../../../scene/arranging.ts';
-import { sCurve } from '../../../scene/edges.ts';
-import { type Box, getCentre, type Point } from '../../../scene/parts/box.ts';
-import { type Arrangement, group, type MessageRoute, type Placement } from '../../../scene/sceneDescription.ts';
-import { type ConsumerProps, consumer } from '../../../scene/shapes/consumerGroup.ts';
-import { leaseCards } from '../../../scene/shapes/leaseCards.ts';
-import { getHeadingY, getMaxShardsHeight, getShardRows, shards } from '../../../scene/shapes/shards.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
-import { BROKER, RESULT_STORE } from '../../shared/model/addresses.ts';
-import { getAddressesOfKind } from '../../shared/picture/sceneHelpers.ts';
+} from '#engine/scene/arranging.ts';
+import { sCurve } from '#engine/scene/edges.ts';
+import { type Box, getCentre, type Point } from '#engine/scene/parts/box.ts';
+import { type Arrangement, group, type MessageRoute, type Placement } from '#engine/scene/sceneDescription.ts';
+import { type ConsumerProps, consumer } from '#engine/scene/shapes/consumerGroup.ts';
+import { leaseCards } from '#engine/scene/shapes/leaseCards.ts';
+import { getHeadingY, getMaxShardsHeight, getShardRows, shards } from '#engine/scene/shapes/shards.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { BROKER, RESULT_STORE } from '../../common/model/addresses.ts';
+import { getAddressesOfKind } from '../../common/picture/sceneHelpers.ts';
 import { usesLeases } from '../model/parameters.ts';
 import { COORDINATOR } from '../model/protocol/constants.ts';
 import type { Streams, View } from '../model/types.ts';

@@ -1,6 +1,6 @@
-import { ABBREVIATION_RANK } from '../../../scene/legend.ts';
-import type { LegendEntry, MessageAppearance } from '../../../scene/scene.ts';
-import { getJobDotEntry, REPLY } from '../../shared/picture/jobLegend.ts';
+import { ABBREVIATION_RANK } from '#engine/scene/legend.ts';
+import type { LegendEntry, MessageAppearance } from '#engine/scene/scene.ts';
+import { getJobDotEntry, REPLY } from '../../common/picture/jobLegend.ts';
 import { usesLeases } from '../model/parameters.ts';
 import { getGroup } from '../model/queries.ts';
 import { MAX_PARTITION_ROWS } from './arrangement.ts';

@@ -1,11 +1,11 @@
-import type { LaneDescription } from '../../../scene/spaceTime/laneWorld.ts';
-import { BROKER } from '../../shared/model/addresses.ts';
+import type { LaneDescription } from '#engine/scene/spaceTime/laneWorld.ts';
+import { BROKER } from '../../common/model/addresses.ts';
 import {
   ANSWER_LEGEND_ENTRY,
   getWorkingStatus,
   JOB_LEGEND_ENTRY,
   shortName,
-} from '../../shared/picture/laneHelpers.ts';
+} from '../../common/picture/laneHelpers.ts';
 import { COORDINATOR } from '../model/protocol/constants.ts';
 import { getCurrentRecord } from '../model/protocol/consumer.ts';
 import type { Streams } from '../model/types.ts';

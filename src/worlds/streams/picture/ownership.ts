@@ -1,6 +1,6 @@
-import { formatTimeLeft, getCountdownTickMicros } from '../../../scene/faults.ts';
-import { areConnected } from '../../../simulation/kernel/network.ts';
-import type { Address, Micros, RunningTimer } from '../../../simulation/kernel/types.ts';
+import { formatTimeLeft, getCountdownTickMicros } from '#engine/scene/faults.ts';
+import { areConnected } from '#engine/simulation/kernel/network.ts';
+import type { Address, Micros, RunningTimer } from '#engine/simulation/kernel/types.ts';
 import { getSilentMembers } from '../model/members.ts';
 import { COORDINATOR } from '../model/protocol/constants.ts';
 import type { OwnedPartition } from '../model/protocol/consumer.ts';

@@ -1,5 +1,5 @@
-import type { Address } from '../../../simulation/kernel/types.ts';
-import { BROKER } from '../../shared/model/addresses.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { BROKER } from '../../common/model/addresses.ts';
 import { COORDINATOR } from '../model/protocol/constants.ts';
 import { formatPartition, type Partition } from '../model/protocol/records.ts';
 import type { AnyEntry } from '../model/types.ts';

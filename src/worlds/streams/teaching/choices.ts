@@ -1,4 +1,4 @@
-import type { Choice } from '../../../curriculum/choice.ts';
+import type { Choice } from '#engine/curriculum/choice.ts';
 import type { StreamsPresetId } from '../library/index.ts';
 import { losses, refusedCommits, repeats, showLag, showRebalances } from './evidence.ts';
 

@@ -1,4 +1,4 @@
-import { type Goal, type MissReason, whenIdle } from '../../../curriculum/goal.ts';
+import { type Goal, type MissReason, whenIdle } from '#engine/curriculum/goal.ts';
 
 const untilMs = 36_000;
 const NO_CONSUMER_LEFT: MissReason = {

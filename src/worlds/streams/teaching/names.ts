@@ -1,4 +1,4 @@
-import type { NamePair } from '../../../curriculum/lesson.ts';
+import type { NamePair } from '#engine/curriculum/lesson.ts';
 
 /** Workshop 5 uses Kafka's terms. These are the terms of Amazon Kinesis (with its client library) and Azure Event Hubs. */
 export const names: readonly NamePair[] = [

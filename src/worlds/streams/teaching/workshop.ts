@@ -1,5 +1,5 @@
-import { createPlaygroundStep } from '../../../curriculum/playgroundStep.ts';
-import type { WorkshopContent } from '../../../curriculum/workshop.ts';
+import { createPlaygroundStep } from '#engine/curriculum/playgroundStep.ts';
+import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
 import type { StreamsPresetId } from '../library/index.ts';
 import { playgrounds } from '../picture/playground.ts';
 import { challenge } from './challenge.ts';

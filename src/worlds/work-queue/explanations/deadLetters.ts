@@ -1,4 +1,4 @@
-import type { RunHistory } from '../../../narration/runHistory.ts';
+import type { RunHistory } from '#engine/narration/runHistory.ts';
 import type { WorkQueue } from '../model/types.ts';
 import { isAboutItem } from './runQueries.ts';
 

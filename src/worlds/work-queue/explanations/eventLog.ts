@@ -1,10 +1,10 @@
-import { formatExactMs, formatMs } from '../../../format/duration.ts';
-import { createKernelEntryFormatter, createSentence, type DroppedMessage } from '../../../narration/kernelSentences.ts';
-import { formatJobs } from '../../../narration/wording.ts';
-import type { DropReason } from '../../../simulation/kernel/trace.ts';
-import type { Address, EntryOf, TraceEntry, WorldView } from '../../../simulation/kernel/types.ts';
-import { withDisplayNames } from '../../../simulation/scenarios/names.ts';
-import type { Sentence } from '../../../simulation/scenarios/types.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { createKernelEntryFormatter, createSentence, type DroppedMessage } from '#engine/narration/kernelSentences.ts';
+import { formatJobs } from '#engine/narration/wording.ts';
+import type { DropReason } from '#engine/simulation/kernel/trace.ts';
+import type { Address, EntryOf, TraceEntry, WorldView } from '#engine/simulation/kernel/types.ts';
+import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import type { Sentence } from '#engine/simulation/scenarios/types.ts';
 import { workQueueParameters } from '../model/parameters.ts';
 import { processes } from '../model/processes.ts';
 import { REPEATED_REASON } from '../model/protocol/asRecorded.ts';

@@ -1,7 +1,7 @@
-import type { HarmRules } from '../../../failures/harmRules.ts';
-import { formatCounted } from '../../../format/format.ts';
-import type { Parameters } from '../../../simulation/kernel/types.ts';
-import { countedHarm, countedWere, durationHarm, SEVERITY } from '../../../simulation/scenarios/harm.ts';
+import { formatCounted } from '#common/format/format.ts';
+import type { HarmRules } from '#engine/failures/harmRules.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import { countedHarm, countedWere, durationHarm, SEVERITY } from '#engine/simulation/scenarios/harm.ts';
 import {
   backlog,
   deadLetters,
@@ -9,7 +9,7 @@ import {
   ignoredDuplicates,
   lostJobs,
   sumOf,
-} from '../../shared/explanations/commonHarms.ts';
+} from '../../common/explanations/commonHarms.ts';
 import type { WorkQueueMetricId } from '../model/metrics/index.ts';
 import type { Params } from '../model/parameters.ts';
 import type { WorkQueue } from '../model/types.ts';

@@ -1,9 +1,9 @@
-import type { RunHistory } from '../../../narration/runHistory.ts';
-import { createAddress } from '../../../simulation/kernel/addresses.ts';
-import { getProcess } from '../../../simulation/kernel/processLookup.ts';
-import { msToMicros } from '../../../simulation/kernel/time.ts';
-import type { Address, Micros } from '../../../simulation/kernel/types.ts';
-import type { RecordedJob } from '../../shared/model/recordedJobs.ts';
+import type { RunHistory } from '#engine/narration/runHistory.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import type { RecordedJob } from '../../common/model/recordedJobs.ts';
 import type { WorkQueue } from '../model/types.ts';
 
 /* What the imported log of a run shows, as opposed to what its replay assumes. */

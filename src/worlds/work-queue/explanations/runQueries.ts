@@ -1,9 +1,9 @@
-import type { EntryIndex } from '../../../narration/entryIndex.ts';
-import type { RunHistory } from '../../../narration/runHistory.ts';
-import { getDataOrDisk, getProcess, getProcesses } from '../../../simulation/kernel/processLookup.ts';
-import type { Address, EntryOf, ProcessOf, TraceEntry } from '../../../simulation/kernel/types.ts';
-import { BROKER } from '../../shared/model/addresses.ts';
-import type { ImageWorkItem } from '../../shared/model/workItem.ts';
+import type { EntryIndex } from '#engine/narration/entryIndex.ts';
+import type { RunHistory } from '#engine/narration/runHistory.ts';
+import { getDataOrDisk, getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address, EntryOf, ProcessOf, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { BROKER } from '../../common/model/addresses.ts';
+import type { ImageWorkItem } from '../../common/model/workItem.ts';
 import { emptyQueue, getDeliveryOrder } from '../model/protocol/broker.ts';
 import type { BrokerDisk, ImageWorker, QueueMessage } from '../model/protocol/index.ts';
 import type { WorkQueue } from '../model/types.ts';

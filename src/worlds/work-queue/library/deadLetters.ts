@@ -1,6 +1,6 @@
-import { inWords } from '../../../format/inWords.ts';
-import { unlimitedJobsFrom } from '../../../simulation/scenarios/preset.ts';
-import { capitalize } from '../../../utils/text.ts';
+import { inWords } from '#common/format/inWords.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { unlimitedJobsFrom } from '#engine/simulation/scenarios/preset.ts';
 import { workQueueScenario } from './define.ts';
 
 const poisonItems = [1, 3];

@@ -1,6 +1,6 @@
-import { formatMsInWords } from '../../../format/duration.ts';
-import type { ParamOverrides } from '../../../simulation/kernel/types.ts';
-import { getVendorDefault } from '../../../vendors/lookup.ts';
+import { formatMsInWords } from '#common/format/duration.ts';
+import type { ParamOverrides } from '#engine/simulation/kernel/types.ts';
+import { getVendorDefault } from '#engine/vendors/lookup.ts';
 import type { WorkQueue } from '../model/types.ts';
 import { type WorkQueuePreset, workQueueScenario } from './define.ts';
 

@@ -1,4 +1,4 @@
-import { unlimitedJobsFrom } from '../../../simulation/scenarios/preset.ts';
+import { unlimitedJobsFrom } from '#engine/simulation/scenarios/preset.ts';
 import { workQueueScenario } from './define.ts';
 import { naive, naiveParameters } from './naive.ts';
 

@@ -1,6 +1,6 @@
-import { formatMsInWords } from '../../../format/duration.ts';
-import { unlimitedJobsFrom } from '../../../simulation/scenarios/preset.ts';
-import { getVendorDefault } from '../../../vendors/lookup.ts';
+import { formatMsInWords } from '#common/format/duration.ts';
+import { unlimitedJobsFrom } from '#engine/simulation/scenarios/preset.ts';
+import { getVendorDefault } from '#engine/vendors/lookup.ts';
 import { workQueueScenario } from './define.ts';
 
 const processingMs = 60_000;

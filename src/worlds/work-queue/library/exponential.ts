@@ -1,4 +1,4 @@
-import { inWords } from '../../../format/inWords.ts';
+import { inWords } from '#common/format/inWords.ts';
 import { workQueueScenario } from './define.ts';
 import { outageDurationMs, outageParameters, outageScript } from './retryAtOnce.ts';
 

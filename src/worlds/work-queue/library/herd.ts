@@ -1,7 +1,7 @@
-import { inWords } from '../../../format/inWords.ts';
-import type { ParamOverrides } from '../../../simulation/kernel/types.ts';
-import type { ScenarioEntry } from '../../../simulation/scenarios/types.ts';
-import { capitalize } from '../../../utils/text.ts';
+import { inWords } from '#common/format/inWords.ts';
+import { capitalize } from '#common/utils/text.ts';
+import type { ParamOverrides } from '#engine/simulation/kernel/types.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import type { WorkQueue } from '../model/types.ts';
 import { workQueueScenario } from './define.ts';
 

@@ -1,5 +1,5 @@
-import { inWords } from '../../../format/inWords.ts';
-import { capitalize } from '../../../utils/text.ts';
+import { inWords } from '#common/format/inWords.ts';
+import { capitalize } from '#common/utils/text.ts';
 import { workQueueScenario } from './define.ts';
 import { herdParameters, herdScript } from './herd.ts';
 

@@ -1,5 +1,5 @@
-import type { ParamOverrides } from '../../../simulation/kernel/types.ts';
-import { unlimitedJobsFrom } from '../../../simulation/scenarios/preset.ts';
+import type { ParamOverrides } from '#engine/simulation/kernel/types.ts';
+import { unlimitedJobsFrom } from '#engine/simulation/scenarios/preset.ts';
 import type { WorkQueue } from '../model/types.ts';
 import { workQueueScenario } from './define.ts';
 

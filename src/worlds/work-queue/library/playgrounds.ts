@@ -1,4 +1,4 @@
-import { playgroundScenario } from '../../../simulation/scenarios/preset.ts';
+import { playgroundScenario } from '#engine/simulation/scenarios/preset.ts';
 import type { WorkQueue } from '../model/types.ts';
 
 /** Released links name it. It opens under the first setup's controls. */

@@ -1,4 +1,4 @@
-import type { ParamOverrides } from '../../../simulation/kernel/types.ts';
+import type { ParamOverrides } from '#engine/simulation/kernel/types.ts';
 import type { WorkQueue } from '../model/types.ts';
 import { workQueueScenario } from './define.ts';
 

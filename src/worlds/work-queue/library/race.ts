@@ -1,5 +1,5 @@
-import { formatMsInWords } from '../../../format/duration.ts';
-import type { ParamOverrides } from '../../../simulation/kernel/types.ts';
+import { formatMsInWords } from '#common/format/duration.ts';
+import type { ParamOverrides } from '#engine/simulation/kernel/types.ts';
 import type { WorkQueue } from '../model/types.ts';
 import { workQueueScenario } from './define.ts';
 

@@ -1,10 +1,10 @@
-import { formatMsInWords } from '../../../format/duration.ts';
-import { inWords } from '../../../format/inWords.ts';
-import type { ParamOverrides } from '../../../simulation/kernel/types.ts';
-import { unlimitedJobsFrom } from '../../../simulation/scenarios/preset.ts';
-import { getFirstCommandMs } from '../../../simulation/scenarios/scenario.ts';
-import type { ScenarioEntry } from '../../../simulation/scenarios/types.ts';
-import { capitalize } from '../../../utils/text.ts';
+import { formatMsInWords } from '#common/format/duration.ts';
+import { inWords } from '#common/format/inWords.ts';
+import { capitalize } from '#common/utils/text.ts';
+import type { ParamOverrides } from '#engine/simulation/kernel/types.ts';
+import { unlimitedJobsFrom } from '#engine/simulation/scenarios/preset.ts';
+import { getFirstCommandMs } from '#engine/simulation/scenarios/scenario.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import type { WorkQueue } from '../model/types.ts';
 import { workQueueScenario } from './define.ts';
 

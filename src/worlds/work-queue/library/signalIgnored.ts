@@ -1,5 +1,5 @@
-import { formatMsInWords } from '../../../format/duration.ts';
-import { unlimitedJobsFrom } from '../../../simulation/scenarios/preset.ts';
+import { formatMsInWords } from '#common/format/duration.ts';
+import { unlimitedJobsFrom } from '#engine/simulation/scenarios/preset.ts';
 import { workQueueScenario } from './define.ts';
 
 const workers = 2;

@@ -1,6 +1,6 @@
-import { formatMsInWords } from '../../../format/duration.ts';
-import { inWords } from '../../../format/inWords.ts';
-import { onCall } from '../../../simulation/scenarios/onCall.ts';
+import { formatMsInWords } from '#common/format/duration.ts';
+import { inWords } from '#common/format/inWords.ts';
+import { onCall } from '#engine/simulation/scenarios/onCall.ts';
 import { workQueueScenario } from './define.ts';
 
 const slowAtMs = 10_000;

@@ -1,4 +1,4 @@
-import { formatMsInWords } from '../../../format/duration.ts';
+import { formatMsInWords } from '#common/format/duration.ts';
 import { workQueueScenario } from './define.ts';
 
 const wrongAtMs = 8_000;

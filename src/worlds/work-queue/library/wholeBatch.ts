@@ -1,5 +1,5 @@
-import { inWords } from '../../../format/inWords.ts';
-import { unlimitedJobsFrom } from '../../../simulation/scenarios/preset.ts';
+import { inWords } from '#common/format/inWords.ts';
+import { unlimitedJobsFrom } from '#engine/simulation/scenarios/preset.ts';
 import { workQueueScenario } from './define.ts';
 
 const batchSize = 10;

@@ -1,5 +1,5 @@
-import type { ParamOverrides } from '../../../simulation/kernel/types.ts';
-import type { ScenarioEntry } from '../../../simulation/scenarios/types.ts';
+import type { ParamOverrides } from '#engine/simulation/kernel/types.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import type { WorkQueue } from '../model/types.ts';
 import { workQueueScenario } from './define.ts';
 

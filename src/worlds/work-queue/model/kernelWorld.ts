@@ -1,6 +1,6 @@
-import { createAddress } from '../../../simulation/kernel/addresses.ts';
-import { getProcess, getProcesses } from '../../../simulation/kernel/processLookup.ts';
-import { msToMicros } from '../../../simulation/kernel/time.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import { getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type {
   Address,
   CommandOf,
@@ -9,9 +9,9 @@ import type {
   LinkConditions,
   ProcessOf,
   WorldView,
-} from '../../../simulation/kernel/types.ts';
-import { createProcessResolver } from '../../../simulation/scenarios/processes.ts';
-import { DEPENDENCY, RESULT_STORE } from '../../shared/model/addresses.ts';
+} from '#engine/simulation/kernel/types.ts';
+import { createProcessResolver } from '#engine/simulation/scenarios/processes.ts';
+import { DEPENDENCY, RESULT_STORE } from '../../common/model/addresses.ts';
 import { type Params, workQueueParameters } from './parameters.ts';
 import { processes } from './processes.ts';
 import { DEAD_LETTER_QUEUE, type LeasedJob } from './protocol/index.ts';

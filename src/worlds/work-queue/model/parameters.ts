@@ -1,4 +1,4 @@
-import { HOUR_MS, MAX_JOB_MS } from '../../../simulation/scenarios/commands.ts';
+import { HOUR_MS, MAX_JOB_MS } from '#engine/simulation/scenarios/commands.ts';
 import {
   choice,
   count,
@@ -10,12 +10,12 @@ import {
   type ParamsOf,
   perSecond,
   probability,
-} from '../../../simulation/scenarios/parameterBuilder.ts';
-import type { ParameterDescription } from '../../../simulation/scenarios/types.ts';
-import { arrivalParameters } from '../../shared/model/arrivalParameters.ts';
-import { plainJobsParameter } from '../../shared/model/plainJobs.ts';
-import { gracePeriodParameter } from '../../shared/model/plannedStop.ts';
-import { MAX_POISON_ID, MAX_POISON_ITEMS } from '../../shared/model/poison.ts';
+} from '#engine/simulation/scenarios/parameterBuilder.ts';
+import type { ParameterDescription } from '#engine/simulation/scenarios/types.ts';
+import { arrivalParameters } from '../../common/model/arrivalParameters.ts';
+import { plainJobsParameter } from '../../common/model/plainJobs.ts';
+import { gracePeriodParameter } from '../../common/model/plannedStop.ts';
+import { MAX_POISON_ID, MAX_POISON_ITEMS } from '../../common/model/poison.ts';
 
 // No type annotation here: it would erase the names and types that `Params` is inferred from.
 const definitions = [

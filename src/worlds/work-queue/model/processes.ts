@@ -1,7 +1,7 @@
-import type { ProcessDescription } from '../../../simulation/scenarios/types.ts';
-import { getStoreName } from '../../shared/model/plainJobs.ts';
-import { producer } from '../../shared/model/producer.machine.ts';
-import { resultStore } from '../../shared/model/resultStore.machine.ts';
+import type { ProcessDescription } from '#engine/simulation/scenarios/types.ts';
+import { getStoreName } from '../../common/model/plainJobs.ts';
+import { producer } from '../../common/model/producer.machine.ts';
+import { resultStore } from '../../common/model/resultStore.machine.ts';
 import { broker, deadLetterQueue, photoStore, worker } from './protocol/index.ts';
 import type { WorkQueue } from './types.ts';
 

@@ -1,17 +1,17 @@
-import { createAddress } from '../../../simulation/kernel/addresses.ts';
-import type { Address, Json } from '../../../simulation/kernel/types.ts';
-import { isErrorGroup, MAX_ERROR_GROUPS } from '../../../simulation/log-evidence/errorGroup.ts';
-import { getLogFindings, isLogFinding, isRepeatFinding } from '../../../simulation/log-evidence/finding.ts';
-import { isJsonObject } from '../../../simulation/scenarios/json.ts';
-import { describeValue } from '../../../simulation/scenarios/validation.ts';
-import { sumBy } from '../../../utils/math.ts';
-import type { ProducerDisk } from '../../shared/model/producer.ts';
-import { computeAttemptStatistics, parseRecordedJobs, type RecordText } from '../../shared/model/recordedJobs.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Address, Json } from '#engine/simulation/kernel/types.ts';
+import { isErrorGroup, MAX_ERROR_GROUPS } from '#engine/simulation/log-evidence/errorGroup.ts';
+import { getLogFindings, isLogFinding, isRepeatFinding } from '#engine/simulation/log-evidence/finding.ts';
+import { isJsonObject } from '#engine/simulation/scenarios/json.ts';
+import { describeValue } from '#engine/simulation/scenarios/validation.ts';
+import type { ProducerDisk } from '../../common/model/producer.ts';
+import { computeAttemptStatistics, parseRecordedJobs, type RecordText } from '../../common/model/recordedJobs.ts';
 import type { Params } from './parameters.ts';
 
 /*
  * A run can start from the record of a real queue: `{ record: { arrivals, attempts, works, ends, waits, workers,
- * retries, evidence, permanent, failingClass, unkept, names }, errorGroups, findings }` (`worlds/shared/model/recordedJobs.ts`).
+ * retries, evidence, permanent, failingClass, unkept, names }, errorGroups, findings }` (`worlds/common/model/recordedJobs.ts`).
  * It is stored on the producers' disks, and they submit its jobs instead of generating their own.
  */
 

@@ -1,10 +1,10 @@
-import type { JobLostFact } from '../../../narration/runHistory.ts';
-import type { PoolCommand } from '../../../simulation/kernel/kernelCommand.ts';
-import type { DefineWorld, EntryKind, EntryOf } from '../../../simulation/kernel/types.ts';
-import type { SubmitCommand } from '../../shared/model/messages.ts';
-import type { ProducerSpec } from '../../shared/model/producer.ts';
-import type { ResultStoreSpec } from '../../shared/model/resultStore.ts';
-import type { JobFact } from '../../shared/model/world.ts';
+import type { JobLostFact } from '#engine/narration/runHistory.ts';
+import type { PoolCommand } from '#engine/simulation/kernel/kernelCommand.ts';
+import type { DefineWorld, EntryKind, EntryOf } from '#engine/simulation/kernel/types.ts';
+import type { SubmitCommand } from '../../common/model/messages.ts';
+import type { ProducerSpec } from '../../common/model/producer.ts';
+import type { ResultStoreSpec } from '../../common/model/resultStore.ts';
+import type { JobFact } from '../../common/model/world.ts';
 import type { Params } from './parameters.ts';
 import type { BrokerSpec } from './protocol/broker.ts';
 import type { DeadLetterQueueSpec } from './protocol/deadLetterQueue.ts';

@@ -1,8 +1,8 @@
-import { getProcess } from '../../../simulation/kernel/processLookup.ts';
-import type { Address, CommandOf, ParamName, WorldView } from '../../../simulation/kernel/types.ts';
-import { createSetParameterAction } from '../../../simulation/scenarios/parameterActions.ts';
-import type { StageAction } from '../../../simulation/scenarios/types.ts';
-import { deployAction } from '../../shared/model/plannedStop.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address, CommandOf, ParamName, WorldView } from '#engine/simulation/kernel/types.ts';
+import { createSetParameterAction } from '#engine/simulation/scenarios/parameterActions.ts';
+import type { StageAction } from '#engine/simulation/scenarios/types.ts';
+import { deployAction } from '../../common/model/plannedStop.ts';
 import { workQueueKernelWorld } from './kernelWorld.ts';
 import { workQueueParameters } from './parameters.ts';
 import type { WorkQueue } from './types.ts';

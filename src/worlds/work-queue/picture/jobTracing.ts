@@ -1,7 +1,7 @@
-import type { Span } from '../../../scene/jobTrace.ts';
-import type { JobTracer, JobTracing } from '../../../scene/jobTracer.ts';
-import type { Address, TraceEntry } from '../../../simulation/kernel/types.ts';
-import { BROKER, DEPENDENCY } from '../../shared/model/addresses.ts';
+import type { Span } from '#engine/scene/jobTrace.ts';
+import type { JobTracer, JobTracing } from '#engine/scene/jobTracer.ts';
+import type { Address, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { BROKER, DEPENDENCY } from '../../common/model/addresses.ts';
 import {
   beginAttempt,
   beginPhase,
@@ -12,7 +12,7 @@ import {
   traceDrop,
   traceSharedFact,
   waitSpan,
-} from '../../shared/picture/jobSpans.ts';
+} from '../../common/picture/jobSpans.ts';
 import { type WorkQueueTotals, workQueueTotals } from '../model/metrics/totals.ts';
 import { REPEATED_REASON } from '../model/protocol/asRecorded.ts';
 import { formatReason } from '../model/protocol/formatReason.ts';

@@ -1,6 +1,6 @@
-import type { LegendEntry } from '../../../scene/scene.ts';
-import type { SceneContext } from '../../../scene/sceneDescription.ts';
-import { getJobDotEntry, REPLY } from '../../shared/picture/jobLegend.ts';
+import type { LegendEntry } from '#engine/scene/scene.ts';
+import type { SceneContext } from '#engine/scene/sceneDescription.ts';
+import { getJobDotEntry, REPLY } from '../../common/picture/jobLegend.ts';
 import { type WorkQueueTotals, workQueueTotals } from '../model/metrics/totals.ts';
 import type { WorkQueue } from '../model/types.ts';
 import { hasBulkImport, showsVisibilityTimeout } from './plan.ts';

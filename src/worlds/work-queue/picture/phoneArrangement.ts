@@ -1,7 +1,7 @@
-import { getElbowRoute, place } from '../../../scene/arranging.ts';
-import { sCurve } from '../../../scene/edges.ts';
-import { distribute } from '../../../scene/layout.ts';
-import { type Box, centredBox, contains, getCentre, inflate } from '../../../scene/parts/box.ts';
+import { getElbowRoute, place } from '#engine/scene/arranging.ts';
+import { sCurve } from '#engine/scene/edges.ts';
+import { distribute } from '#engine/scene/layout.ts';
+import { type Box, centredBox, contains, getCentre, inflate } from '#engine/scene/parts/box.ts';
 import type {
   Arrangement,
   LayoutGroup,
@@ -9,8 +9,8 @@ import type {
   MessageRoute,
   PlacedGroup,
   Placement,
-} from '../../../scene/sceneDescription.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
+} from '#engine/scene/sceneDescription.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { WorkQueue } from '../model/types.ts';
 
 /*

@@ -1,4 +1,4 @@
-import type { SceneContext } from '../../../scene/sceneDescription.ts';
+import type { SceneContext } from '#engine/scene/sceneDescription.ts';
 import type { Params } from '../model/parameters.ts';
 import { getDispatchLimit } from '../model/protocol/tokenBucket.ts';
 import type { WorkQueue } from '../model/types.ts';

@@ -1,6 +1,6 @@
-import { formatScenarioValue } from '../../../curriculum/scenarioValue.ts';
-import { formatNumber } from '../../../format/format.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import { formatNumber } from '#common/format/format.ts';
+import { formatScenarioValue } from '#engine/curriculum/scenarioValue.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import type { Params } from '../model/parameters.ts';
 import { waitsBetweenAttempts } from '../model/protocol/waits.ts';
 

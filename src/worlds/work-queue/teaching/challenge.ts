@@ -1,4 +1,4 @@
-import { type Challenge, type Check, invariantHeld } from '../../../curriculum/challenge.ts';
+import { type Challenge, type Check, invariantHeld } from '#engine/curriculum/challenge.ts';
 import { getRunMetric } from '../../registry/runMetric.ts';
 import type { WorkQueuePresetId } from '../library/index.ts';
 import type { WorkQueue } from '../model/types.ts';

@@ -1,4 +1,4 @@
-import type { Choice } from '../../../curriculum/choice.ts';
+import type { Choice } from '#engine/curriculum/choice.ts';
 import type { WorkQueuePresetId } from '../library/index.ts';
 import { lostJobs, secondResult, showCalls } from './evidence.ts';
 

@@ -1,4 +1,4 @@
-import { type Goal, whenIdle } from '../../../curriculum/goal.ts';
+import { type Goal, whenIdle } from '#engine/curriculum/goal.ts';
 
 export const deliverAJobTwice: Goal = {
   say: 'Make the queue deliver a job twice.',

@@ -1,4 +1,4 @@
-import type { Scenario, ScenarioEntry } from '../../../simulation/scenarios/types.ts';
+import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import type { WorkQueuePresetId } from '../library/index.ts';
 import type { WorkQueueMetricId } from '../model/metrics/index.ts';
 import type { Params } from '../model/parameters.ts';

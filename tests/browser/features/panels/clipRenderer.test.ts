@@ -1,10 +1,10 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { createClipRenderer } from '../../../../src/features/share/clip/clipRenderer.ts';
-import type { Stop } from '../../../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../../../src/worlds/registry/library.ts';
+import type { Stop } from '#engine/simulation/scenarios/types.ts';
+import { createClipRenderer } from '#page/features/share/clip/clipRenderer.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import '@fontsource-variable/inter/index.css';
 import '@fontsource-variable/jetbrains-mono/index.css';
-import '../../../../src/ui/tokens.css';
+import '#page/ui/tokens.css';
 
 const SIZE = { width: 600, height: 315 };
 const AT_MICROS = 862_000;

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
-import { createCanvasRenderer } from '../../../../src/features/stage/drawing.ts';
-import { createCachedLayer } from '../../../../src/features/stage/layer.ts';
-import { reconcileMarks } from '../../../../src/features/stage/reconcileMarks.ts';
-import { createRendererClient } from '../../../../src/features/stage/rendererClient.ts';
-import { createSceneController } from '../../../../src/features/stage/sceneController.ts';
-import { getMarkBounds } from '../../../../src/scene/markBounds.ts';
-import { contains } from '../../../../src/scene/parts/box.ts';
-import type { Mark } from '../../../../src/scene/scene.ts';
-import { library } from '../../../../src/worlds/registry/library.ts';
-import { createTestSession } from '../../../features/session/testSession.tsx';
+import { getMarkBounds } from '#engine/scene/markBounds.ts';
+import { contains } from '#engine/scene/parts/box.ts';
+import type { Mark } from '#engine/scene/scene.ts';
+import { createCanvasRenderer } from '#page/features/stage/drawing.ts';
+import { createCachedLayer } from '#page/features/stage/layer.ts';
+import { reconcileMarks } from '#page/features/stage/reconcileMarks.ts';
+import { createRendererClient } from '#page/features/stage/rendererClient.ts';
+import { createSceneController } from '#page/features/stage/sceneController.ts';
+import { library } from '#worlds/registry/library.ts';
+import { createTestSession } from '../../../page/features/session/testSession.tsx';
 import { stages } from '../../../support/stages.ts';
 import '@fontsource-variable/inter/index.css';
-import '../../../../src/ui/tokens.css';
+import '#page/ui/tokens.css';
 
 const VIEWPORT = { size: { width: 700, height: 400 }, unit: 1, insets: { top: 0, bottom: 0 } };
 

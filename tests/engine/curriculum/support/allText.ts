@@ -1,8 +1,8 @@
-import { cloudFacts, cloudTable, unsimulatedFacts } from '../../../src/curriculum/reference/cloud.ts';
-import { concepts } from '../../../src/curriculum/reference/concepts.ts';
-import { reading } from '../../../src/curriculum/reference/reading.ts';
-import { SERVICE_FACTS } from '../../../src/curriculum/reference/services.ts';
-import { ladder } from '../../../src/worlds/work-queue/teaching/ladder.ts';
+import { cloudFacts, cloudTable, unsimulatedFacts } from '#engine/curriculum/reference/cloud.ts';
+import { concepts } from '#engine/curriculum/reference/concepts.ts';
+import { reading } from '#engine/curriculum/reference/reading.ts';
+import { SERVICE_FACTS } from '#engine/curriculum/reference/services.ts';
+import { ladder } from '#worlds/work-queue/teaching/ladder.ts';
 import { getStepTexts, getTaskTexts, getVerdictTexts, render, workshops } from './workshops.ts';
 
 /**

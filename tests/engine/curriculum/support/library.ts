@@ -1,6 +1,6 @@
-import { findPreset } from '../../../src/simulation/scenarios/catalogue.ts';
-import type { Scenario, World } from '../../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
+import { findPreset } from '#engine/simulation/scenarios/catalogue.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
 export const presetIds: readonly string[] = catalogue.presets.map((preset) => preset.preset ?? '');
 

@@ -1,11 +1,11 @@
-import type { Goal } from '../../../src/curriculum/goal.ts';
-import { findMissReason, getGoalRule } from '../../../src/features/lessons/goalAttempt.ts';
-import { getGoalScenario } from '../../../src/features/lessons/stepRun.ts';
-import { playToVerdict, type VerdictMoment } from '../../../src/features/session/playToVerdict.ts';
-import { createSession } from '../../../src/playback/session.ts';
-import { microsToMs, msToMicros } from '../../../src/simulation/kernel/time.ts';
-import { cutOffCommand } from '../../../src/simulation/scenarios/cutOff.ts';
-import { getStageActions } from '../../../src/simulation/scenarios/stageActions.ts';
+import type { Goal } from '#engine/curriculum/goal.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import { cutOffCommand } from '#engine/simulation/scenarios/cutOff.ts';
+import { getStageActions } from '#engine/simulation/scenarios/stageActions.ts';
+import { findMissReason, getGoalRule } from '#page/features/lessons/goalAttempt.ts';
+import { getGoalScenario } from '#page/features/lessons/stepRun.ts';
+import { playToVerdict, type VerdictMoment } from '#page/features/session/playToVerdict.ts';
+import { createSession } from '#runs/playback/session.ts';
 import type { Press } from './goalAttempts.ts';
 import { getPreset, getPresetWorld } from './library.ts';
 

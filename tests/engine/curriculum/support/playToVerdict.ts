@@ -1,9 +1,9 @@
-import type { ValueSource } from '../../../src/curriculum/placeholders.ts';
-import { findAwaitedAction, performStageAction } from '../../../src/features/session/actions.ts';
-import { getComparison } from '../../../src/playback/comparison.ts';
-import { createSession } from '../../../src/playback/session.ts';
-import { isRound } from '../../../src/state/gameRound.ts';
-import { isAnswerRevealed } from '../../../src/state/runProgress.ts';
+import type { ValueSource } from '#engine/curriculum/placeholders.ts';
+import { findAwaitedAction, performStageAction } from '#page/features/session/actions.ts';
+import { isRound } from '#page/state/gameRound.ts';
+import { isAnswerRevealed } from '#page/state/runProgress.ts';
+import { getComparison } from '#runs/playback/comparison.ts';
+import { createSession } from '#runs/playback/session.ts';
 import { getPreset, getPresetWorld, presetIds } from './library.ts';
 
 const FRAME_MS = 50;

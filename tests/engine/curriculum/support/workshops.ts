@@ -1,19 +1,19 @@
-import type { WrongFix } from '../../../src/curriculum/choice.ts';
-import { getLessonPath } from '../../../src/curriculum/lessonPath.ts';
-import { type InlineNode, markupToPlainText, parseMarkup } from '../../../src/curriculum/markup.ts';
-import { fillPlaceholder, type ValueSource } from '../../../src/curriculum/placeholders.ts';
-import { getReplacedRuns, isPlayed, type Step } from '../../../src/curriculum/step.ts';
-import type { RunVerdict } from '../../../src/curriculum/verdict.ts';
-import type { WorkshopContent } from '../../../src/curriculum/workshop.ts';
-import { lessons } from '../../../src/worlds/registry/lessons.ts';
+import type { WrongFix } from '#engine/curriculum/choice.ts';
+import { getLessonPath } from '#engine/curriculum/lessonPath.ts';
+import { type InlineNode, markupToPlainText, parseMarkup } from '#engine/curriculum/markup.ts';
+import { fillPlaceholder, type ValueSource } from '#engine/curriculum/placeholders.ts';
+import { getReplacedRuns, isPlayed, type Step } from '#engine/curriculum/step.ts';
+import type { RunVerdict } from '#engine/curriculum/verdict.ts';
+import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
+import { lessons } from '#worlds/registry/lessons.ts';
 
-const contents = import.meta.glob<WorkshopContent>('../../../src/worlds/*/teaching/workshop.ts', {
+const contents = import.meta.glob<WorkshopContent>('../../../../src/worlds/*/teaching/workshop.ts', {
   import: 'workshop',
   eager: true,
 });
 
 export const workshops = lessons.map((lesson) => {
-  const content = contents[`../../../src/worlds/${lesson.world}/teaching/workshop.ts`]!;
+  const content = contents[`../../../../src/worlds/${lesson.world}/teaching/workshop.ts`]!;
   const path = getLessonPath(content);
   const placed = [...path.all.values()];
   // Custom lessons still play the replaced runs.

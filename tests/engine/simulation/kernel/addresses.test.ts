@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { compareAddresses, createAddress, parseAddress } from '../../../src/simulation/kernel/addresses.ts';
+import { compareAddresses, createAddress, parseAddress } from '#engine/simulation/kernel/addresses.ts';
 
 const kind = fc.constantFrom('worker', 'broker', 'dead-letter-queue', 'result-store', 'work', 'server');
 const number = fc.option(fc.integer({ min: 1, max: 10_000 }), { nil: undefined });

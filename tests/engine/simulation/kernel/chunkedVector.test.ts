@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type ChunkedVector, createVector, emptyVector } from '../../../src/simulation/kernel/chunkedVector.ts';
-import { countNewObjects, reachableFrom } from '../../support/reachability.ts';
+import { type ChunkedVector, createVector, emptyVector } from '#engine/simulation/kernel/chunkedVector.ts';
+import { countNewObjects, reachableFrom } from '../../../support/reachability.ts';
 
 const step = fc.oneof(
   { weight: 4, arbitrary: fc.integer({ min: 1, max: 3 }).map((count) => ({ do: 'append' as const, count })) },

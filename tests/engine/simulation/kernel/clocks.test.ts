@@ -7,8 +7,8 @@ import {
   toLocalDuration,
   toTrueDuration,
   toTrueTime,
-} from '../../../src/simulation/kernel/processClock.ts';
-import type { Clock } from '../../../src/simulation/kernel/types.ts';
+} from '#engine/simulation/kernel/processClock.ts';
+import type { Clock } from '#engine/simulation/kernel/types.ts';
 import {
   createKernelHarness,
   ms,
@@ -19,7 +19,7 @@ import {
   stubProcess,
   timer,
   work,
-} from '../../support/kernelHarness.ts';
+} from '../../../support/kernelHarness.ts';
 
 /** The process's clock reading at its last event, in milliseconds. */
 const lastClockReadingMs = (world: ReturnType<typeof createKernelHarness>, address: string) =>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { WorldView } from '../../../src/simulation/kernel/types.ts';
+import type { WorldView } from '#engine/simulation/kernel/types.ts';
 import {
   createKernelHarness,
   leave,
@@ -9,7 +9,7 @@ import {
   stubProcess,
   tellCommand,
   timer,
-} from '../../support/kernelHarness.ts';
+} from '../../../support/kernelHarness.ts';
 
 const fourNodes = () => ({
   'node-1': stubProcess(),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createKernelHarness, note, persist, send, stubProcess, timer } from '../../support/kernelHarness.ts';
+import { createKernelHarness, note, persist, send, stubProcess, timer } from '../../../support/kernelHarness.ts';
 
 describe('the disk', () => {
   it('is replaced as a whole, and is durable after diskSyncMs', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { distributionMean, getDrawCount, sample } from '../../../src/simulation/kernel/distributions.ts';
-import { draw } from '../../../src/simulation/kernel/random.ts';
-import type { DurationDistribution } from '../../../src/simulation/kernel/types.ts';
+import { distributionMean, getDrawCount, sample } from '#engine/simulation/kernel/distributions.ts';
+import { draw } from '#engine/simulation/kernel/random.ts';
+import type { DurationDistribution } from '#engine/simulation/kernel/types.ts';
 
 const SAMPLES = 20_000;
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { FoldRunner } from '../../../src/simulation/kernel/fold.ts';
-import type { Fold, TraceEntry, WorldView } from '../../../src/simulation/kernel/types.ts';
+import { FoldRunner } from '#engine/simulation/kernel/fold.ts';
+import type { Fold, TraceEntry, WorldView } from '#engine/simulation/kernel/types.ts';
 
 const VIEW = {} as WorldView;
 const ENTRY_KINDS = ['crashed'];

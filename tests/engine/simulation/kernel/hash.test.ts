@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { digestEntry, digestHex, startDigest } from '../../../src/simulation/kernel/hash.ts';
-import type { Json, TraceEntry } from '../../../src/simulation/kernel/types.ts';
+import { digestEntry, digestHex, startDigest } from '#engine/simulation/kernel/hash.ts';
+import type { Json, TraceEntry } from '#engine/simulation/kernel/types.ts';
 
 const BASE: TraceEntry = {
   id: 2,

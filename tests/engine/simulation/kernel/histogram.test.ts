@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { emptyHistogram } from '../../../src/simulation/kernel/histogram.ts';
+import { emptyHistogram } from '#engine/simulation/kernel/histogram.ts';
 
 const value = fc.oneof(
   fc.nat(300),

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { InFlightMessages } from '../../../src/simulation/kernel/inFlightMessages.ts';
-import type { InFlight } from '../../../src/simulation/kernel/types.ts';
+import { InFlightMessages } from '#engine/simulation/kernel/inFlightMessages.ts';
+import type { InFlight } from '#engine/simulation/kernel/types.ts';
 
 const createFlight = (id: number, held = false) => ({ id, held }) as InFlight;
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { cos, exp, log, power, sin, sqrt } from '../../../src/simulation/kernel/mathematics.ts';
+import { cos, exp, log, power, sin, sqrt } from '#engine/simulation/kernel/mathematics.ts';
 
 const view = new DataView(new ArrayBuffer(8));
 

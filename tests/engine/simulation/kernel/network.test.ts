@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { decideDelivery, findBlockingRule } from '../../../src/simulation/kernel/network.ts';
-import { hashSubject } from '../../../src/simulation/kernel/random.ts';
-import type { Rule } from '../../../src/simulation/kernel/types.ts';
-import { createKernelHarness, ms, send, stubProcess } from '../../support/kernelHarness.ts';
+import { decideDelivery, findBlockingRule } from '#engine/simulation/kernel/network.ts';
+import { hashSubject } from '#engine/simulation/kernel/random.ts';
+import type { Rule } from '#engine/simulation/kernel/types.ts';
+import { createKernelHarness, ms, send, stubProcess } from '../../../support/kernelHarness.ts';
 
 const SUBJECT = hashSubject('a message');
 const trio = () => ({ a: stubProcess(), b: stubProcess(), c: stubProcess() });

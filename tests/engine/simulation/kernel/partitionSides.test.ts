@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { getCutOffSides } from '../../../src/simulation/kernel/partitionSides.ts';
+import { getCutOffSides } from '#engine/simulation/kernel/partitionSides.ts';
 
 const parseSides = (text: string) => text.split('/').map((side) => side.split(' ').filter(Boolean));
 

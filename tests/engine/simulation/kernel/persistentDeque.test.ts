@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createDeque, emptyDeque, type PersistentDeque } from '../../../src/simulation/kernel/persistentDeque.ts';
-import { countNewObjects, reachableFrom } from '../../support/reachability.ts';
+import { createDeque, emptyDeque, type PersistentDeque } from '#engine/simulation/kernel/persistentDeque.ts';
+import { countNewObjects, reachableFrom } from '../../../support/reachability.ts';
 
 const step = fc.oneof(
   { weight: 4, arbitrary: fc.constant({ do: 'pushBack' as const }) },

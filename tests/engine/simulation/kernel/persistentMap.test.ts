@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { hashText32 } from '../../../src/simulation/kernel/mix32.ts';
-import { createPersistentMap, emptyMap, type PersistentMap } from '../../../src/simulation/kernel/persistentMap.ts';
-import { countNewObjects } from '../../support/reachability.ts';
+import { hashText32 } from '#engine/simulation/kernel/mix32.ts';
+import { createPersistentMap, emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
+import { countNewObjects } from '../../../support/reachability.ts';
 
 type Key = string | number;
 

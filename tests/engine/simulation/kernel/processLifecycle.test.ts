@@ -9,7 +9,7 @@ import {
   send,
   stubProcess,
   timer,
-} from '../../support/kernelHarness.ts';
+} from '../../../support/kernelHarness.ts';
 
 /** How crash, restart and pause affect a process. */
 describe('a crashed process', () => {

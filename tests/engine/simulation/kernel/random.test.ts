@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { draw, hashSubject } from '../../../src/simulation/kernel/random.ts';
+import { draw, hashSubject } from '#engine/simulation/kernel/random.ts';
 
 const SEEDS = [0, 1, 2, 3, 42, 1234567, 0x7fffffff, 0x80000000, 0xfffffffe, 0xffffffff];
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { EventQueue } from '../../../src/simulation/kernel/eventQueue.ts';
-import type { Fold, Process, TraceEntry, WorldView } from '../../../src/simulation/kernel/types.ts';
+import { EventQueue } from '#engine/simulation/kernel/eventQueue.ts';
+import type { Fold, Process, TraceEntry, WorldView } from '#engine/simulation/kernel/types.ts';
 import {
   createKernelHarness,
   ms,
@@ -11,7 +11,7 @@ import {
   stubProcess,
   tellCommand,
   timer,
-} from '../../support/kernelHarness.ts';
+} from '../../../support/kernelHarness.ts';
 
 const pair = () => ({ a: stubProcess(), b: stubProcess() });
 

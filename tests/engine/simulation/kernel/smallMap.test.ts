@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { draw } from '../../../src/simulation/kernel/random.ts';
-import { emptySmallMap } from '../../../src/simulation/kernel/smallMap.ts';
+import { draw } from '#engine/simulation/kernel/random.ts';
+import { emptySmallMap } from '#engine/simulation/kernel/smallMap.ts';
 
 it.for([5, 17, 40])('is a Map that keeps its earlier versions, with up to %i addresses', (maxSize) => {
   const addresses = Array.from({ length: maxSize }, (_, k) => `server-${k + 1}`);

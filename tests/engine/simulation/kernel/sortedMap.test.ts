@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import * as sorted from '../../../src/simulation/kernel/sortedMap.ts';
+import * as sorted from '#engine/simulation/kernel/sortedMap.ts';
 
 it('agrees with a sorted Map, and leaves earlier versions unchanged', () => {
   const edits = fc.array(fc.tuple(fc.nat(30), fc.option(fc.nat())), { maxLength: 60, size: 'max' });

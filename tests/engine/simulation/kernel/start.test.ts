@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { createSimulation } from '../../../src/simulation/kernel/simulation.ts';
-import { gossipWorld } from '../../support/gossip.ts';
-import { createKernelHarness, ms, note, persist, stubProcess } from '../../support/kernelHarness.ts';
+import { createSimulation } from '#engine/simulation/kernel/simulation.ts';
+import { gossipWorld } from '../../../support/gossip.ts';
+import { createKernelHarness, ms, note, persist, stubProcess } from '../../../support/kernelHarness.ts';
 
 /** A process that records the disk that it boots from. */
 const reader = () =>

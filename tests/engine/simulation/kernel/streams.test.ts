@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { RandomStreams } from '../../../src/simulation/kernel/streams.ts';
+import { RandomStreams } from '#engine/simulation/kernel/streams.ts';
 
 test('restore updates existing stream objects, and resets those that the snapshot lacks', () => {
   const [frontier, reader] = [new RandomStreams(), new RandomStreams()];

@@ -8,7 +8,7 @@ import {
   persist,
   stubProcess,
   timer,
-} from '../../support/kernelHarness.ts';
+} from '../../../support/kernelHarness.ts';
 
 /** Exits this long after SIGTERM. */
 const drainingFor = (drainMs: number) =>

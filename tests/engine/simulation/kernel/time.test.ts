@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { microsToMs, msToMicros, secondsToMicros } from '../../../src/simulation/kernel/time.ts';
+import { microsToMs, msToMicros, secondsToMicros } from '#engine/simulation/kernel/time.ts';
 
 /** Up to a simulated day. */
 const micros = fc.nat({ max: 86_400_000_000 });

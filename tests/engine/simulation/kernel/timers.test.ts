@@ -8,7 +8,7 @@ import {
   stubProcess,
   tellCommand,
   timer,
-} from '../../support/kernelHarness.ts';
+} from '../../../support/kernelHarness.ts';
 
 const getFiredTimers = (world: KernelHarness) =>
   world.trace('timerFired').map(({ name, atMs }) => `${name} at ${atMs}`);

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { draw } from '../../../src/simulation/kernel/random.ts';
-import type { Effect, Env, Process, ProcessEvent } from '../../../src/simulation/kernel/types.ts';
-import { machineProcess } from '../../../src/simulation/machines/machineProcess.ts';
-import { compareWithXState, XStateMismatchError } from '../../support/compareWithXState.ts';
-import { EVENTS, randomMachine } from '../../support/randomMachine.ts';
+import { draw } from '#engine/simulation/kernel/random.ts';
+import type { Effect, Env, Process, ProcessEvent } from '#engine/simulation/kernel/types.ts';
+import { machineProcess } from '#engine/simulation/machines/machineProcess.ts';
+import { compareWithXState, XStateMismatchError } from '../../../support/compareWithXState.ts';
+import { EVENTS, randomMachine } from '../../../support/randomMachine.ts';
 
 /** Totals over all machines, to check that the property is not vacuous. */
 const totals = { steps: 0, timersFired: 0, moves: 0, endless: 0 };

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { assign, createMachine, not, raise, sendTo } from 'xstate';
-import type { Effect, Env, Process } from '../../../src/simulation/kernel/types.ts';
-import { machineProcess } from '../../../src/simulation/machines/machineProcess.ts';
-import type { MachineEvent } from '../../../src/simulation/machines/types.ts';
-import { findUnsupportedFeature } from '../../support/refusals.ts';
-import { act, delay, when } from '../../support/untypedMachine.ts';
+import type { Effect, Env, Process } from '#engine/simulation/kernel/types.ts';
+import { machineProcess } from '#engine/simulation/machines/machineProcess.ts';
+import type { MachineEvent } from '#engine/simulation/machines/types.ts';
+import { findUnsupportedFeature } from '../../../support/refusals.ts';
+import { act, delay, when } from '../../../support/untypedMachine.ts';
 
 type Counter = { readonly count: number };
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { setup } from 'xstate';
-import { machineProcess } from '../../../src/simulation/machines/machineProcess.ts';
-import { createStatechart, type Statechart } from '../../../src/simulation/machines/statechart.ts';
-import { typedMachine } from '../../../src/simulation/machines/typedMachine.ts';
+import { machineProcess } from '#engine/simulation/machines/machineProcess.ts';
+import { createStatechart, type Statechart } from '#engine/simulation/machines/statechart.ts';
+import { typedMachine } from '#engine/simulation/machines/typedMachine.ts';
 
 type Params = { hasLock: boolean; hasAlarm: boolean };
 

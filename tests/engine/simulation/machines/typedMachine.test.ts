@@ -1,22 +1,10 @@
 import { describe, expect, expectTypeOf, it } from 'vitest';
 import { setup } from 'xstate';
-import type { Env } from '../../../src/simulation/kernel/types.ts';
-import { machineProcess } from '../../../src/simulation/machines/machineProcess.ts';
-import {
-  type ConfigOf,
-  type EffectOf,
-  type EventOf,
-  typedMachine,
-} from '../../../src/simulation/machines/typedMachine.ts';
-import {
-  choice,
-  count,
-  group,
-  numbers,
-  off,
-  type ParamsOf,
-} from '../../../src/simulation/scenarios/parameterBuilder.ts';
-import { compareWithXState } from '../../support/compareWithXState.ts';
+import type { Env } from '#engine/simulation/kernel/types.ts';
+import { machineProcess } from '#engine/simulation/machines/machineProcess.ts';
+import { type ConfigOf, type EffectOf, type EventOf, typedMachine } from '#engine/simulation/machines/typedMachine.ts';
+import { choice, count, group, numbers, off, type ParamsOf } from '#engine/simulation/scenarios/parameterBuilder.ts';
+import { compareWithXState } from '../../../support/compareWithXState.ts';
 
 const definitions = [
   ...group('A', { limit: count('', '', 1), mode: choice('', '', { fast: ['', ''], safe: ['', ''] }) }),

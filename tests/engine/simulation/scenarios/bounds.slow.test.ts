@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { draw } from '../../../src/simulation/kernel/random.ts';
-import { createSimulation } from '../../../src/simulation/kernel/simulation.ts';
-import type { Json, Parameters } from '../../../src/simulation/kernel/types.ts';
-import { faultTimes } from '../../../src/simulation/scenarios/faultTimes.ts';
-import { readLink } from '../../../src/simulation/scenarios/link.ts';
-import { checkParameter, getDefaultParameters } from '../../../src/simulation/scenarios/parameters.ts';
-import type { World } from '../../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { worlds } from '../../../src/worlds/registry/worlds.ts';
+import { draw } from '#engine/simulation/kernel/random.ts';
+import { createSimulation } from '#engine/simulation/kernel/simulation.ts';
+import type { Json, Parameters } from '#engine/simulation/kernel/types.ts';
+import { faultTimes } from '#engine/simulation/scenarios/faultTimes.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { checkParameter, getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { worlds } from '#worlds/registry/worlds.ts';
 
 const durationParameters = (world: World) =>
   world.parameters.flatMap((one) => (one.kind === 'number' && one.unit === 'ms' ? [one] : []));

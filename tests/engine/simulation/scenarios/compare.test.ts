@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { getSideScenario, SIDES } from '../../../src/simulation/scenarios/compare.ts';
-import { readLink, writeLink } from '../../../src/simulation/scenarios/link.ts';
-import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
-import { areComparable, sideBySide } from '../../../src/simulation/scenarios/sideBySide.ts';
-import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
+import { getSideScenario, SIDES } from '#engine/simulation/scenarios/compare.ts';
+import { readLink, writeLink } from '#engine/simulation/scenarios/link.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import { areComparable, sideBySide } from '#engine/simulation/scenarios/sideBySide.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
 const preset = (id: string): Scenario => catalogue.presets.find((one) => one.preset === id)!;
 const runOf = ({ seed, parameters, script, start }: Scenario) => ({ seed, parameters, script, start });

@@ -5,7 +5,7 @@ import {
   linkToLesson,
   readLesson,
   withoutPresenterNotes,
-} from '../../../src/simulation/scenarios/customLesson.ts';
+} from '#engine/simulation/scenarios/customLesson.ts';
 
 const LESSON = {
   format: 1 as const,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Command } from '../../../src/simulation/kernel/types.ts';
-import { formatCommand } from '../../../src/simulation/scenarios/formatCommand.ts';
-import { getWorld } from '../../../src/worlds/registry/worlds.ts';
+import type { Command } from '#engine/simulation/kernel/types.ts';
+import { formatCommand } from '#engine/simulation/scenarios/formatCommand.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 test.each<{ command: Command; spoken: string }>([
   { command: { do: 'crash', target: 'worker-1' }, spoken: 'Kill worker 1' },

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatMissedReason } from '../../../src/simulation/scenarios/formatMissedReason.ts';
+import { formatMissedReason } from '#engine/simulation/scenarios/formatMissedReason.ts';
 
 test.each([
   ['worker-1 is down', 'worker-1 isn’t running'],

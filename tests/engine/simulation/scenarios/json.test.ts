@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Json } from '../../../src/simulation/kernel/types.ts';
-import { sortedJson } from '../../../src/simulation/scenarios/json.ts';
-import { parseJson } from '../../../src/simulation/scenarios/parseJson.ts';
-import { MAX_JSON_DEPTH, plainCopy } from '../../../src/simulation/scenarios/plainCopy.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import { parseJson } from '#engine/simulation/scenarios/parseJson.ts';
+import { MAX_JSON_DEPTH, plainCopy } from '#engine/simulation/scenarios/plainCopy.ts';
 
 const dangerous = ['__proto__', 'constructor', 'prototype'];
 

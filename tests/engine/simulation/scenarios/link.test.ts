@@ -1,20 +1,14 @@
 import fc from 'fast-check';
 import { deflateSync, strToU8 } from 'fflate';
 import { describe, expect, test } from 'vitest';
-import { decodeBase64url, encodeBase64url } from '../../../src/simulation/scenarios/base64url.ts';
-import { computeChecksum } from '../../../src/simulation/scenarios/blob.ts';
-import { ENGINE_VERSION } from '../../../src/simulation/scenarios/engine.ts';
-import {
-  type LinkView,
-  linkClass,
-  parseAppearance,
-  readLink,
-  writeLink,
-} from '../../../src/simulation/scenarios/link.ts';
-import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
-import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { arbitraryScenario } from '../../support/arbitraryScenario.ts';
-import { belfry, catalogueWithStart, evening, fakeCatalogue, plainInput } from '../../support/fakeWorld.ts';
+import { decodeBase64url, encodeBase64url } from '#engine/simulation/scenarios/base64url.ts';
+import { computeChecksum } from '#engine/simulation/scenarios/blob.ts';
+import { ENGINE_VERSION } from '#engine/simulation/scenarios/engine.ts';
+import { type LinkView, linkClass, parseAppearance, readLink, writeLink } from '#engine/simulation/scenarios/link.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { arbitraryScenario } from '../../../support/arbitraryScenario.ts';
+import { belfry, catalogueWithStart, evening, fakeCatalogue, plainInput } from '../../../support/fakeWorld.ts';
 
 const valid = (input: unknown): Scenario => {
   const checked = checkScenario(input, fakeCatalogue);

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import type { TraceEntry } from '../../../src/simulation/kernel/types.ts';
-import { withDisplayNames, withDisplayNamesCapitalised } from '../../../src/simulation/scenarios/names.ts';
-import type { ScenarioEntry } from '../../../src/simulation/scenarios/types.ts';
-import { library } from '../../../src/worlds/registry/library.ts';
-import type { WorkQueue } from '../../../src/worlds/work-queue/model/types.ts';
-import { world as workQueue } from '../../../src/worlds/work-queue/world.ts';
-import { WorkQueueRun } from '../../support/workQueue.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { withDisplayNames, withDisplayNamesCapitalised } from '#engine/simulation/scenarios/names.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { library } from '#worlds/registry/library.ts';
+import type { WorkQueue } from '#worlds/work-queue/model/types.ts';
+import { world as workQueue } from '#worlds/work-queue/world.ts';
+import { WorkQueueRun } from '../../../support/workQueue.ts';
 
 /** Raw addresses and roles, which belong only in links and files. */
 const ADDRESS = /\b(?:worker|producer)-\d|\b(?:busy|any|idle)-worker\b|\bbroker\b|\b(?:job|result)-store\b/;

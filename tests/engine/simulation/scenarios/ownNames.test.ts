@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { formatParameterValue } from '../../../src/simulation/scenarios/formatParameter.ts';
-import { readLink, writeLink } from '../../../src/simulation/scenarios/link.ts';
-import { listNouns } from '../../../src/simulation/scenarios/nouns.ts';
-import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
-import { applyTerms } from '../../../src/simulation/scenarios/terms.ts';
-import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { withTerms } from '../../../src/simulation/scenarios/worldTerms.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { getWorld } from '../../../src/worlds/registry/worlds.ts';
-import { getPreset, openSession } from '../../support/librarySession.ts';
+import { formatParameterValue } from '#engine/simulation/scenarios/formatParameter.ts';
+import { readLink, writeLink } from '#engine/simulation/scenarios/link.ts';
+import { listNouns } from '#engine/simulation/scenarios/nouns.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { withTerms } from '#engine/simulation/scenarios/worldTerms.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { getPreset, openSession } from '../../../support/librarySession.ts';
 
 const name = (one: string, many = `${one}s`) => ({ one, many });
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { checkParameter, fillParameters, getDefaultParameters } from '../../../src/simulation/scenarios/parameters.ts';
-import { readParameterText } from '../../../src/simulation/scenarios/parameterText.ts';
-import type { ParameterDescription } from '../../../src/simulation/scenarios/types.ts';
-import { belfry } from '../../support/fakeWorld.ts';
+import { checkParameter, fillParameters, getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import { readParameterText } from '#engine/simulation/scenarios/parameterText.ts';
+import type { ParameterDescription } from '#engine/simulation/scenarios/types.ts';
+import { belfry } from '../../../support/fakeWorld.ts';
 
 const described = (name: string): ParameterDescription => belfry.parameters.find((each) => each.name === name)!;
 const errorFor = (name: string, value: unknown): string => {

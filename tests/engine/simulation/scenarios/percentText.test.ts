@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { readParameterText } from '../../../src/simulation/scenarios/parameterText.ts';
-import { world } from '../../../src/worlds/work-queue/world.ts';
+import { readParameterText } from '#engine/simulation/scenarios/parameterText.ts';
+import { world } from '#worlds/work-queue/world.ts';
 
 const read = (name: string, text: string) =>
   readParameterText(world.parameters.find((parameter) => parameter.name === name)!, text);

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { formatCommand } from '../../../src/simulation/scenarios/formatCommand.ts';
-import { readLink } from '../../../src/simulation/scenarios/link.ts';
-import { writeLink } from '../../../src/simulation/scenarios/linkPacking.ts';
-import { readScenarioText } from '../../../src/simulation/scenarios/scenarioFile.ts';
-import type { Checked } from '../../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { getWorld } from '../../../src/worlds/registry/worlds.ts';
+import { formatCommand } from '#engine/simulation/scenarios/formatCommand.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { writeLink } from '#engine/simulation/scenarios/linkPacking.ts';
+import { readScenarioText } from '#engine/simulation/scenarios/scenarioFile.ts';
+import type { Checked } from '#engine/simulation/scenarios/types.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 const readFile = (preset: string, script: readonly object[]) =>
   readScenarioText(JSON.stringify({ format: 1, preset, seed: 1, script }), catalogue);

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { linkClass, readLink, writeLink } from '../../../src/simulation/scenarios/link.ts';
-import { exportScenario } from '../../../src/simulation/scenarios/scenario.ts';
-import { readScenarioText } from '../../../src/simulation/scenarios/scenarioFile.ts';
-import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
-import { catalogue, library } from '../../../src/worlds/registry/library.ts';
-import { arbitraryScenario } from '../../support/arbitraryScenario.ts';
+import { linkClass, readLink, writeLink } from '#engine/simulation/scenarios/link.ts';
+import { exportScenario } from '#engine/simulation/scenarios/scenario.ts';
+import { readScenarioText } from '#engine/simulation/scenarios/scenarioFile.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import { catalogue, library } from '#worlds/registry/library.ts';
+import { arbitraryScenario } from '../../../support/arbitraryScenario.ts';
 
 describe('every library scenario', () => {
   test('has a unique kebab-case id', () => {

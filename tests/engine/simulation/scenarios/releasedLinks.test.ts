@@ -1,22 +1,22 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { extractLinkFromPng } from '../../../src/features/share/pictureLink.ts';
-import { gradeVersion } from '../../../src/grader/gradeVersion.ts';
-import { createScenarioFromLog, inferSettings, readLog } from '../../../src/log-parser/index.ts';
-import { type CustomLesson, readLesson } from '../../../src/simulation/scenarios/customLesson.ts';
-import { type LinkView, readLink, writeLink } from '../../../src/simulation/scenarios/link.ts';
-import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
-import type { Scenario, Side } from '../../../src/simulation/scenarios/types.ts';
-import { parseRoute } from '../../../src/state/route.ts';
-import { exercises } from '../../../src/worlds/registry/exercises.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { readReleases } from '../../support/releasedNames.ts';
+import { type CustomLesson, readLesson } from '#engine/simulation/scenarios/customLesson.ts';
+import { type LinkView, readLink, writeLink } from '#engine/simulation/scenarios/link.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import type { Scenario, Side } from '#engine/simulation/scenarios/types.ts';
+import { extractLinkFromPng } from '#page/features/share/pictureLink.ts';
+import { parseRoute } from '#page/state/route.ts';
+import { gradeVersion } from '#runs/grader/gradeVersion.ts';
+import { createScenarioFromLog, inferSettings, readLog } from '#tools/log-parser/index.ts';
+import { exercises } from '#worlds/registry/exercises.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { readReleases } from '../../../support/releasedNames.ts';
 
 /*
  * Backward compatibility of shared links. Each file holds one release's new links, one per line, with the fields that
  * determine each run; texts may change. Never edit a released file: fix the code. Before a release,
- * `FREEZE_LINKS=<release> npx vitest run tests/simulation/scenarios/releasedLinks.test.ts`
+ * `FREEZE_LINKS=<release> npx vitest run tests/engine/simulation/scenarios/releasedLinks.test.ts`
  * writes its file. `links/lessons` holds links to custom lessons, and `links/pictures` saved images with an embedded
  * link.
  */
@@ -78,7 +78,7 @@ const createScenario = (input: object): Scenario => {
 
 /** The scenario that the page builds from an imported log. */
 function importLog(file: string, keepNames: boolean, folder = 'cases/own'): Scenario {
-  const reading = readLog(readFileSync(join(import.meta.dirname, '../..', folder, file)));
+  const reading = readLog(readFileSync(join(import.meta.dirname, '../../..', folder, file)));
   if (!reading.ok) throw new Error(reading.problem.sentence);
   return createScenario(
     createScenarioFromLog(reading.log, inferSettings(reading.log), {

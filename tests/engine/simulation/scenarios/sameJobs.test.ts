@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { everyFourthAVideo } from '../../../src/worlds/distribution/library/everyFourthAVideo.ts';
-import { distributionParameters } from '../../../src/worlds/distribution/model/parameters.ts';
-import { CheckedRun } from '../../support/checkedRun.ts';
+import { everyFourthAVideo } from '#worlds/load-balancing/library/everyFourthAVideo.ts';
+import { distributionParameters } from '#worlds/load-balancing/model/parameters.ts';
+import { CheckedRun } from '../../../support/checkedRun.ts';
 
 const policy = distributionParameters.find(({ name }) => name === 'dispatchPolicy')!;
 const policies = policy.kind === 'choice' ? policy.choices.map(({ value }) => value) : [];

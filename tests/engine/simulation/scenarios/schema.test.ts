@@ -1,21 +1,21 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Json } from '../../../src/simulation/kernel/types.ts';
-import { getCommands } from '../../../src/simulation/scenarios/commands.ts';
-import { sortedJson } from '../../../src/simulation/scenarios/json.ts';
-import { getDefaultParameters } from '../../../src/simulation/scenarios/parameters.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import { getCommands } from '#engine/simulation/scenarios/commands.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
 import {
   diffFromPreset,
   endingAt,
   exportScenario,
   isSameScenario,
   toKernelScript,
-} from '../../../src/simulation/scenarios/scenario.ts';
-import { MAX_SCENARIO_FILE_CHARACTERS, readScenarioText } from '../../../src/simulation/scenarios/scenarioFile.ts';
-import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
-import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { arbitraryScenario } from '../../support/arbitraryScenario.ts';
-import { belfry, catalogueWithStart, fakeCatalogue, plainInput } from '../../support/fakeWorld.ts';
+} from '#engine/simulation/scenarios/scenario.ts';
+import { MAX_SCENARIO_FILE_CHARACTERS, readScenarioText } from '#engine/simulation/scenarios/scenarioFile.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { arbitraryScenario } from '../../../support/arbitraryScenario.ts';
+import { belfry, catalogueWithStart, fakeCatalogue, plainInput } from '../../../support/fakeWorld.ts';
 
 const check = (input: unknown) => checkScenario(input, fakeCatalogue);
 const errorFor = (input: unknown): string => {

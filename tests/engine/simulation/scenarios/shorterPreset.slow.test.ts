@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { getSideScenario, SIDES } from '../../../src/simulation/scenarios/compare.ts';
-import { readLink } from '../../../src/simulation/scenarios/link.ts';
-import { writeLink } from '../../../src/simulation/scenarios/linkPacking.ts';
-import { endingAt } from '../../../src/simulation/scenarios/scenario.ts';
-import { checkScenario, recheckScenario } from '../../../src/simulation/scenarios/schema.ts';
-import type { Checked } from '../../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
+import { getSideScenario, SIDES } from '#engine/simulation/scenarios/compare.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { writeLink } from '#engine/simulation/scenarios/linkPacking.ts';
+import { endingAt } from '#engine/simulation/scenarios/scenario.ts';
+import { checkScenario, recheckScenario } from '#engine/simulation/scenarios/schema.ts';
+import type { Checked } from '#engine/simulation/scenarios/types.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
 function unwrap<T>(checked: Checked<T>): T {
   if (!checked.ok) throw new Error(checked.problem.sentence);

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { library } from '../../../src/worlds/registry/library.ts';
-import { AnswerRevealProbe } from '../../support/answerRevealProbe.ts';
-import { CheckedRun } from '../../support/checkedRun.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { library } from '#worlds/registry/library.ts';
+import { AnswerRevealProbe } from '../../../support/answerRevealProbe.ts';
+import { CheckedRun } from '../../../support/checkedRun.ts';
 
 const byId = (id: string): Scenario => library.find(({ preset }) => preset === id)!;
 

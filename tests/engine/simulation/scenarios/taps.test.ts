@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { readLink, writeLink } from '../../../src/simulation/scenarios/link.ts';
-import { readTaps, writeTaps } from '../../../src/simulation/scenarios/taps.ts';
-import { catalogue } from '../../../src/worlds/distribution/play.ts';
+import { readLink, writeLink } from '#engine/simulation/scenarios/link.ts';
+import { readTaps, writeTaps } from '#engine/simulation/scenarios/taps.ts';
+import { catalogue } from '#worlds/load-balancing/play.ts';
 
 const taps = fc.array(
   fc.record({ laterMs: fc.nat(1_500).map((step) => step * 10), worker: fc.integer({ min: 1, max: 8 }) }),

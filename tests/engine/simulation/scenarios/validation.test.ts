@@ -5,7 +5,7 @@ import {
   editDistance,
   findClosestMatch,
   formatAlternatives,
-} from '../../../src/simulation/scenarios/validation.ts';
+} from '#engine/simulation/scenarios/validation.ts';
 
 test('edit distance is symmetric, zero only for equal words, and bounded by length', () => {
   const word = fc.string({ unit: fc.constantFrom('a', 'b', 'c'), maxLength: 7 });

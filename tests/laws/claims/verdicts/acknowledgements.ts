@@ -1,5 +1,5 @@
-import type { Address } from '../../../../src/simulation/kernel/types.ts';
-import type { RaftDisk, Server } from '../../../../src/worlds/replicated-queue/model/protocol/index.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import type { RaftDisk, Server } from '#worlds/raft/model/protocol/index.ts';
 import type { EntryWithState } from './eventByEvent.ts';
 import type { InvariantOracles } from './oracle.ts';
 import { createChangeOracle, hasEntry, termAt } from './servers.ts';

@@ -1,4 +1,4 @@
-import type { Entry } from '../../../../src/worlds/replicated-queue/model/protocol/index.ts';
+import type { Entry } from '#worlds/raft/model/protocol/index.ts';
 import { getEntriesByIndex, isSameEntry, type ServerChange } from './servers.ts';
 
 /** Every entry that any server has considered committed, by index, with the term of the first server that did. */

@@ -1,7 +1,7 @@
 import type fc from 'fast-check';
-import { getSideScenario, SIDES } from '../../../../src/simulation/scenarios/compare.ts';
-import type { Scenario, World } from '../../../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../../../src/worlds/registry/library.ts';
+import { getSideScenario, SIDES } from '#engine/simulation/scenarios/compare.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { arbitraryUserInteraction, playUserInteraction } from '../../../support/userInteractions.ts';
 
 /** All library scenarios of a world, including both sides of each comparison. */

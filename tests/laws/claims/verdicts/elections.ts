@@ -1,5 +1,5 @@
-import type { Address } from '../../../../src/simulation/kernel/types.ts';
-import type { Server } from '../../../../src/worlds/replicated-queue/model/protocol/index.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import type { Server } from '#worlds/raft/model/protocol/index.ts';
 import { CommittedEntries } from './committed.ts';
 import type { InvariantOracles } from './oracle.ts';
 import { createChangeOracle, getEntriesByIndex, getRunningServers, hasEntry } from './servers.ts';

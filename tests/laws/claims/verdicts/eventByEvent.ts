@@ -1,9 +1,9 @@
-import { startRun } from '../../../../src/analysis/run.ts';
-import type { Simulation } from '../../../../src/simulation/kernel/simulation.ts';
-import { microsToMs, msToMicros } from '../../../../src/simulation/kernel/time.ts';
-import type { TraceEntry } from '../../../../src/simulation/kernel/types.ts';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import { getWorld } from '../../../../src/worlds/registry/worlds.ts';
+import type { Simulation } from '#engine/simulation/kernel/simulation.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { GroundTruth } from '../groundTruth.ts';
 
 /** A trace entry with its process's in-memory state at that point. One event can change the state several times. */

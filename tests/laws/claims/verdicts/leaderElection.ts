@@ -1,4 +1,4 @@
-import type { Address, TraceEntry } from '../../../../src/simulation/kernel/types.ts';
+import type { Address, TraceEntry } from '#engine/simulation/kernel/types.ts';
 import type { GroundTruth } from '../groundTruth.ts';
 import type { InvariantOracle, InvariantOracles } from './oracle.ts';
 import { getMemoryAndDisk, getProcessDisk, isStoredTwice } from './processState.ts';

@@ -1,5 +1,5 @@
-import type { TraceEntry } from '../../../../src/simulation/kernel/types.ts';
-import type { DroppedCommit } from '../../../../src/worlds/shared-state/model/protocol/facts.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { DroppedCommit } from '#worlds/shared-state/model/protocol/facts.ts';
 import type { GroundTruth } from '../groundTruth.ts';
 
 /* Finds each commit's fate in the whole trace, where the tracker keeps running counts. */

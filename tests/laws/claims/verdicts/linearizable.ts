@@ -1,6 +1,6 @@
-import type { Operation } from '../../../../src/worlds/replicated-queue/model/protocol/index.ts';
-import type { HistoryEvent } from '../../../simulation/invariants/linearizability/histories.ts';
-import { isLinearizableByWingGong } from '../../../simulation/invariants/linearizability/wingGong.ts';
+import type { Operation } from '#worlds/raft/model/protocol/index.ts';
+import type { HistoryEvent } from '../../../engine/simulation/invariants/linearizability/histories.ts';
+import { isLinearizableByWingGong } from '../../../engine/simulation/invariants/linearizability/wingGong.ts';
 import type { InvariantOracle } from './oracle.ts';
 
 type RegisterRequest = Operation & { readonly key: string; readonly value: number; readonly expected?: number | null };

@@ -1,4 +1,4 @@
-import type { Entry } from '../../../../src/worlds/replicated-queue/model/protocol/index.ts';
+import type { Entry } from '#worlds/raft/model/protocol/index.ts';
 import { CommittedEntries } from './committed.ts';
 import type { InvariantOracles } from './oracle.ts';
 import { createChangeOracle, getEntriesByIndex, hasEntry, isMajority, termAt } from './servers.ts';

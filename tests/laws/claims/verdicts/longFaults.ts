@@ -1,8 +1,8 @@
 import fc from 'fast-check';
-import { getDefaultParameters } from '../../../../src/simulation/scenarios/parameters.ts';
-import type { Scenario, ScenarioEntry } from '../../../../src/simulation/scenarios/types.ts';
-import { chaosRaft } from '../../../../src/worlds/replicated-queue/library/chaosRaft.ts';
-import { world as replicatedQueue } from '../../../../src/worlds/replicated-queue/world.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { chaosRaft } from '#worlds/raft/library/chaosRaft.ts';
+import { world as replicatedQueue } from '#worlds/raft/world.ts';
 
 const server = fc.integer({ min: 1, max: 3 }).map((n) => `server-${n}`);
 const forMs = fc.integer({ min: 4_000, max: 6_000 });

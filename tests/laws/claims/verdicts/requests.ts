@@ -1,4 +1,4 @@
-import type { Entry, Operation } from '../../../../src/worlds/replicated-queue/model/protocol/index.ts';
+import type { Entry, Operation } from '#worlds/raft/model/protocol/index.ts';
 import { CommittedEntries } from './committed.ts';
 import type { InvariantOracles } from './oracle.ts';
 import { createChangeOracle } from './servers.ts';

@@ -1,10 +1,5 @@
-import type { Address } from '../../../../src/simulation/kernel/types.ts';
-import type {
-  Configuration,
-  Entry,
-  Log,
-  Server,
-} from '../../../../src/worlds/replicated-queue/model/protocol/index.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import type { Configuration, Entry, Log, Server } from '#worlds/raft/model/protocol/index.ts';
 import type { GroundTruth } from '../groundTruth.ts';
 import type { EntryWithState } from './eventByEvent.ts';
 import type { InvariantOracle } from './oracle.ts';

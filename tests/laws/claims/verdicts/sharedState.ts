@@ -1,6 +1,6 @@
-import * as sorted from '../../../../src/simulation/kernel/sortedMap.ts';
-import type { AppData } from '../../../../src/worlds/shared-state/model/protocol/app.ts';
-import type { Row } from '../../../../src/worlds/shared-state/model/sql/statement.ts';
+import * as sorted from '#engine/simulation/kernel/sortedMap.ts';
+import type { AppData } from '#worlds/shared-state/model/protocol/app.ts';
+import type { Row } from '#worlds/shared-state/model/sql/statement.ts';
 import type { GroundTruth } from '../groundTruth.ts';
 import { countCommittedLikes, countDuplicateLikes } from './likes.ts';
 import type { InvariantOracle, InvariantOracles } from './oracle.ts';

@@ -1,8 +1,8 @@
-import type { BrokerDisk } from '../../../../src/worlds/streams/model/protocol/broker.ts';
-import type { ConsumerData } from '../../../../src/worlds/streams/model/protocol/consumer.ts';
-import type { Group } from '../../../../src/worlds/streams/model/protocol/coordinator.ts';
-import type { StreamsMessage } from '../../../../src/worlds/streams/model/protocol/messages.ts';
-import type { LogRecord } from '../../../../src/worlds/streams/model/protocol/records.ts';
+import type { BrokerDisk } from '#worlds/streams/model/protocol/broker.ts';
+import type { ConsumerData } from '#worlds/streams/model/protocol/consumer.ts';
+import type { Group } from '#worlds/streams/model/protocol/coordinator.ts';
+import type { StreamsMessage } from '#worlds/streams/model/protocol/messages.ts';
+import type { LogRecord } from '#worlds/streams/model/protocol/records.ts';
 import type { GroundTruth } from '../groundTruth.ts';
 import type { InvariantOracles } from './oracle.ts';
 import { getProcessDisk, isStoredTwice } from './processState.ts';

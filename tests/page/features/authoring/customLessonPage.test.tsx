@@ -1,10 +1,10 @@
 import { render, screen } from '@testing-library/react';
 import { beforeEach, expect, test, vi } from 'vitest';
-import CustomLessonPage from '../../../src/features/authoring/lessons/CustomLessonPage.tsx';
-import { followCustomLesson } from '../../../src/features/authoring/lessons/presentedLesson.ts';
-import { linkToLesson, withoutPresenterNotes } from '../../../src/simulation/scenarios/customLesson.ts';
-import { getLessonPosition, setLessonPosition } from '../../../src/state/lessonPosition.ts';
-import { readLessons, saveLesson } from '../../../src/state/savedLessons.ts';
+import { linkToLesson, withoutPresenterNotes } from '#engine/simulation/scenarios/customLesson.ts';
+import CustomLessonPage from '#page/features/authoring/lessons/CustomLessonPage.tsx';
+import { followCustomLesson } from '#page/features/authoring/lessons/presentedLesson.ts';
+import { getLessonPosition, setLessonPosition } from '#page/state/lessonPosition.ts';
+import { readLessons, saveLesson } from '#page/state/savedLessons.ts';
 
 beforeEach(() => {
   localStorage.clear();

@@ -1,13 +1,13 @@
 import { fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterAll, beforeEach, expect, test } from 'vitest';
-import type { RunStep } from '../../../src/curriculum/step.ts';
-import { loadCustomContent } from '../../../src/features/authoring/lessons/customSteps.ts';
-import { LessonEditor } from '../../../src/features/authoring/lessons/LessonEditor.tsx';
-import { loadSection } from '../../../src/features/authoring/lessons/sections.ts';
-import { setLessonPosition } from '../../../src/state/lessonPosition.ts';
-import { readLessons, saveLesson } from '../../../src/state/savedLessons.ts';
-import { workshops } from '../../curriculum/support/workshops.ts';
+import type { RunStep } from '#engine/curriculum/step.ts';
+import { loadCustomContent } from '#page/features/authoring/lessons/customSteps.ts';
+import { LessonEditor } from '#page/features/authoring/lessons/LessonEditor.tsx';
+import { loadSection } from '#page/features/authoring/lessons/sections.ts';
+import { setLessonPosition } from '#page/state/lessonPosition.ts';
+import { readLessons, saveLesson } from '#page/state/savedLessons.ts';
+import { workshops } from '../../../engine/curriculum/support/workshops.ts';
 import { createTestSession, renderWithSession } from '../session/testSession.tsx';
 
 beforeEach(async () => {

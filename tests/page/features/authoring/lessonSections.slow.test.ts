@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { readPins } from '../../../scripts/pins/store.ts';
-import { findStep, getLessonPath } from '../../../src/curriculum/lessonPath.ts';
-import { getReplacedRuns } from '../../../src/curriculum/step.ts';
-import { getSections, listSections } from '../../../src/curriculum/stepSections.ts';
-import { loadCustomContent } from '../../../src/features/authoring/lessons/customSteps.ts';
-import { loadSection, toCustomCards } from '../../../src/features/authoring/lessons/sections.ts';
-import { getLessonSteps } from '../../../src/features/lessons/lessonSteps.ts';
-import { loadStepScenario } from '../../../src/features/lessons/stepRun.ts';
-import { type CustomLesson, checkLesson } from '../../../src/simulation/scenarios/customLesson.ts';
-import { lessons } from '../../../src/worlds/registry/lessons.ts';
-import { reusableSections } from '../../../src/worlds/registry/workshops/reusableSections.prepared.ts';
+import { findStep, getLessonPath } from '#engine/curriculum/lessonPath.ts';
+import { getReplacedRuns } from '#engine/curriculum/step.ts';
+import { getSections, listSections } from '#engine/curriculum/stepSections.ts';
+import { type CustomLesson, checkLesson } from '#engine/simulation/scenarios/customLesson.ts';
+import { loadCustomContent } from '#page/features/authoring/lessons/customSteps.ts';
+import { loadSection, toCustomCards } from '#page/features/authoring/lessons/sections.ts';
+import { getLessonSteps } from '#page/features/lessons/lessonSteps.ts';
+import { loadStepScenario } from '#page/features/lessons/stepRun.ts';
+import { lessons } from '#worlds/registry/lessons.ts';
+import { reusableSections } from '#worlds/registry/workshops/reusableSections.prepared.ts';
+import { readPins } from '../../../../scripts/pins/store.ts';
 
 type Release = { readonly names: { readonly lessons?: { readonly [id: string]: { readonly pieces: string[] } } } };
 

@@ -2,11 +2,11 @@ import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { useState } from 'react';
 import { expect, test } from 'vitest';
-import { NameFields } from '../../../src/features/authoring/NameFields.tsx';
-import { startAgain } from '../../../src/features/timeline/startAgain.ts';
-import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { getPreset, openSession } from '../../support/librarySession.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { NameFields } from '#page/features/authoring/NameFields.tsx';
+import { startAgain } from '#page/features/timeline/startAgain.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { getPreset, openSession } from '../../../support/librarySession.ts';
 
 async function renderFields() {
   await loadCatalogue('work-queue');

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { toDataRows } from '../../../src/features/cards/dataRows.ts';
-import { NEW_DISK } from '../../../src/worlds/replicated-queue/model/protocol/boot.ts';
+import { toDataRows } from '#page/features/cards/dataRows.ts';
+import { NEW_DISK } from '#worlds/raft/model/protocol/boot.ts';
 
 test('shows only the log fields that a real server has', () => {
   const logRows = toDataRows(NEW_DISK, 0).filter(({ path }) => path.startsWith('.log.'));

@@ -1,11 +1,11 @@
 import { screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, test } from 'vitest';
-import { JobCard } from '../../../src/features/cards/JobCard.tsx';
-import LogEntryCard from '../../../src/features/cards/logEntry/LogEntryCard.tsx';
-import { LogGrid } from '../../../src/features/details/LogGrid/LogGrid.tsx';
-import { CanInjectFaultsContext } from '../../../src/features/stage/tools/toolStore.ts';
-import { useSidePanel } from '../../../src/state/sidePanel/sidePanel.ts';
+import { JobCard } from '#page/features/cards/JobCard.tsx';
+import LogEntryCard from '#page/features/cards/logEntry/LogEntryCard.tsx';
+import { LogGrid } from '#page/features/details/LogGrid/LogGrid.tsx';
+import { CanInjectFaultsContext } from '#page/features/stage/tools/toolStore.ts';
+import { useSidePanel } from '#page/state/sidePanel/sidePanel.ts';
 import { renderWithSession } from '../session/testSession.tsx';
 import { openAt } from './traceLaws.ts';
 

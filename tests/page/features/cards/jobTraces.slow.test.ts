@@ -1,11 +1,11 @@
 import { test } from 'vitest';
-import { loadWorldCards } from '../../../src/features/session/cards/worldCards.ts';
-import { getLevelScenario, getProgramWorld, runProgram } from '../../../src/grader/programs/levels.ts';
-import { library } from '../../../src/worlds/registry/library.ts';
-import { PLAYGROUNDS } from '../../../src/worlds/registry/playgrounds.ts';
-import { programs } from '../../../src/worlds/registry/programs.ts';
-import { compile } from '../../programs/support.ts';
-import { openSession } from '../../support/librarySession.ts';
+import { loadWorldCards } from '#page/features/session/cards/worldCards.ts';
+import { getLevelScenario, getProgramWorld, runProgram } from '#runs/grader/programs/levels.ts';
+import { library } from '#worlds/registry/library.ts';
+import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
+import { programs } from '#worlds/registry/programs.ts';
+import { compile } from '../../../programs/support.ts';
+import { openSession } from '../../../support/librarySession.ts';
 import { expectTracesToMatchMeters, openAt, openWithFaults } from './traceLaws.ts';
 
 const MAX_MS = 60_000;

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { findFirstCommit } from '../../../src/features/cards/logEntry/firstCommit.ts';
-import { isJobStep, readJobTrace } from '../../../src/features/session/cards/jobTraces.ts';
-import type { Session } from '../../../src/playback/session.ts';
-import { foldRows, getOverrunMicros, type TraceRow } from '../../../src/scene/jobTrace.ts';
-import { type EntryId, getEntryFate } from '../../../src/worlds/replicated-queue/picture/entryFate.ts';
-import { getRaftView } from '../../../src/worlds/replicated-queue/picture/raftView.ts';
+import { foldRows, getOverrunMicros, type TraceRow } from '#engine/scene/jobTrace.ts';
+import { findFirstCommit } from '#page/features/cards/logEntry/firstCommit.ts';
+import { isJobStep, readJobTrace } from '#page/features/session/cards/jobTraces.ts';
+import type { Session } from '#runs/playback/session.ts';
+import { type EntryId, getEntryFate } from '#worlds/raft/picture/entryFate.ts';
+import { getRaftView } from '#worlds/raft/picture/raftView.ts';
 import { expectTracesToMatchMeters, openAt } from './traceLaws.ts';
 
 const sumMicros = (rows: readonly TraceRow[]) =>

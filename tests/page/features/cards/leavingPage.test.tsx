@@ -1,12 +1,12 @@
 import { render } from '@testing-library/react';
 import { useLayoutEffect } from 'react';
 import { afterEach, describe, expect, test } from 'vitest';
-import { FloatingCard } from '../../../src/features/cards/FloatingCard.tsx';
-import { useClosePanels } from '../../../src/features/player/useClosePanels.ts';
-import { openCard } from '../../../src/features/session/cards/openCard.ts';
-import { createSession } from '../../../src/playback/session.ts';
-import { discardCard, useSidePanel } from '../../../src/state/sidePanel/sidePanel.ts';
-import { getWorld } from '../../../src/worlds/registry/worlds.ts';
+import { FloatingCard } from '#page/features/cards/FloatingCard.tsx';
+import { useClosePanels } from '#page/features/player/useClosePanels.ts';
+import { openCard } from '#page/features/session/cards/openCard.ts';
+import { discardCard, useSidePanel } from '#page/state/sidePanel/sidePanel.ts';
+import { createSession } from '#runs/playback/session.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { preset } from '../session/testSession.tsx';
 
 const session = createSession({ world: getWorld('work-queue')!, scenario: preset('naive') });

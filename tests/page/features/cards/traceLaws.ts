@@ -1,12 +1,12 @@
 import { expect } from 'vitest';
-import { readJobTrace } from '../../../src/features/session/cards/jobTraces.ts';
-import { loadWorldCards } from '../../../src/features/session/cards/worldCards.ts';
-import type { Session } from '../../../src/playback/session.ts';
-import type { EndingKind, JobTrace, TraceRow } from '../../../src/scene/jobTrace.ts';
-import type { ScenarioEntry } from '../../../src/simulation/scenarios/types.ts';
-import { type ByWorld, getForWorld } from '../../../src/worlds/registry/ids.ts';
-import type { MetricId } from '../../../src/worlds/registry/metricIds.ts';
-import { getPreset, openSession } from '../../support/librarySession.ts';
+import type { EndingKind, JobTrace, TraceRow } from '#engine/scene/jobTrace.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { readJobTrace } from '#page/features/session/cards/jobTraces.ts';
+import { loadWorldCards } from '#page/features/session/cards/worldCards.ts';
+import type { Session } from '#runs/playback/session.ts';
+import { type ByWorld, getForWorld } from '#worlds/registry/ids.ts';
+import type { MetricId } from '#worlds/registry/metricIds.ts';
+import { getPreset, openSession } from '../../../support/librarySession.ts';
 
 type Count = (trace: JobTrace) => number;
 

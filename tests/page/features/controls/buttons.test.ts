@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { openPlayground, SETUP_IDS } from '../../support/playground/driver.ts';
+import { openPlayground, SETUP_IDS } from '../../../support/playground/driver.ts';
 
 const VERB =
   /^(Add|Break|Cut|Deploy|End|Extend|Fail|Fix|Forward|Freeze|Import|Kill|Like|Lose|Nominate|Poison|Read|Redrive|Repair|Reset|Restart|Send|Slow|Stall|Start|Step|Stop|Upload|Use|Write)\b/;

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { findUnmetExpectations } from '../../support/checkedRun.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { findUnmetExpectations } from '../../../support/checkedRun.ts';
 
 /** Each line is a set-up with a script and its `expects`. Its name begins with the set-up's: `queue-fix-dlq-on`. */
 const checks: readonly { readonly name: string }[] = readFileSync(new URL('checks.jsonl', import.meta.url), 'utf8')

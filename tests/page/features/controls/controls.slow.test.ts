@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { getPlayground, openPlayground, SETUP_IDS } from '../../support/playground/driver.ts';
+import { getPlayground, openPlayground, SETUP_IDS } from '../../../support/playground/driver.ts';
 
 /** When the user acts, in seconds after the opening. They fall into different phases of each world's timers. */
 const MOMENTS = [1.03, 2.77, 4.29, 5.87, 7.57];

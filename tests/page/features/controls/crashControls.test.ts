@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { findPlaygroundGesture } from '../../../src/features/live/playgroundGestures.ts';
-import { getNodeActions } from '../../../src/features/stage/menu/nodeActions.ts';
-import { readOption } from '../../../src/simulation/scenarios/fixRows.ts';
-import { openLink } from '../../forks/support.ts';
+import { readOption } from '#engine/simulation/scenarios/fixRows.ts';
+import { findPlaygroundGesture } from '#page/features/live/playgroundGestures.ts';
+import { getNodeActions } from '#page/features/stage/menu/nodeActions.ts';
+import { openLink } from '../../../runs/forks/support.ts';
 
 const CRASH = 'do=crash:worker-2;processOnly=true@500';
 

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import { canBePlayground, toPlayground } from '../../../src/playback/playground.ts';
-import { msToMicros } from '../../../src/simulation/kernel/time.ts';
-import { listOtherSettings } from '../../../src/simulation/scenarios/fixRows.ts';
-import { isPlaygroundPreset } from '../../../src/simulation/scenarios/playgroundPreset.ts';
-import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { getWorld } from '../../../src/worlds/registry/worlds.ts';
-import { freshUncheckedRun } from '../../support/freshRun.ts';
-import { PlaygroundDriver } from '../../support/playground/driver.ts';
-import { checkStatus } from '../../support/playground/statusOracle.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { listOtherSettings } from '#engine/simulation/scenarios/fixRows.ts';
+import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { canBePlayground, toPlayground } from '#runs/playback/playground.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { freshUncheckedRun } from '../../../support/freshRun.ts';
+import { PlaygroundDriver } from '../../../support/playground/driver.ts';
+import { checkStatus } from '../../../support/playground/statusOracle.ts';
 
 /** The playground over a library scenario, from the middle of its run. */
 function keepPlaying(scenario: Scenario): PlaygroundDriver {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { getRowParameters } from '../../../src/simulation/scenarios/fixRows.ts';
-import { openPlayground, SETUP_IDS } from '../../support/playground/driver.ts';
+import { getRowParameters } from '#engine/simulation/scenarios/fixRows.ts';
+import { openPlayground, SETUP_IDS } from '../../../support/playground/driver.ts';
 
 /** "Least outstanding requests for slow workers" just fits. */
 const MAX_SWITCH_LENGTH = 43;

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { findHelpGesture, findPlaygroundGesture } from '../../../src/features/live/playgroundGestures.ts';
-import { getPressCommands } from '../../../src/features/session/pressCommands.ts';
-import { getNodeActions } from '../../../src/features/stage/menu/nodeActions.ts';
-import { getToolEffect } from '../../../src/features/stage/tools/tools.ts';
-import type { Json } from '../../../src/simulation/kernel/types.ts';
-import { listOptions } from '../../../src/simulation/scenarios/fixRows.ts';
-import { askWhatHelps, readCounterfactual, readScore } from '../../forks/support.ts';
-import { openPlayground, type PlaygroundDriver } from '../../support/playground/driver.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import { listOptions } from '#engine/simulation/scenarios/fixRows.ts';
+import { findHelpGesture, findPlaygroundGesture } from '#page/features/live/playgroundGestures.ts';
+import { getPressCommands } from '#page/features/session/pressCommands.ts';
+import { getNodeActions } from '#page/features/stage/menu/nodeActions.ts';
+import { getToolEffect } from '#page/features/stage/tools/tools.ts';
+import { askWhatHelps, readCounterfactual, readScore } from '../../../runs/forks/support.ts';
+import { openPlayground, type PlaygroundDriver } from '../../../support/playground/driver.ts';
 
 const set = (parameter: string, value: Json) => ({ do: 'set', parameter, value });
 

@@ -1,7 +1,7 @@
 import { act, fireEvent, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { describe, expect, it } from 'vitest';
-import { Controls } from '../../../src/features/details/Controls/Controls.tsx';
+import { Controls } from '#page/features/details/Controls/Controls.tsx';
 import { createTestSession, renderWithSession } from '../session/testSession.tsx';
 
 const SECOND = 1_000_000;

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { editSpan } from '../../../src/features/details/Actions/editSpan.ts';
-import { listFields, parseField } from '../../../src/features/details/Actions/spanFields.ts';
-import { listSpans } from '../../../src/features/details/Actions/spans.ts';
-import { selectPlayground } from '../../../src/playback/selectPlayground.ts';
-import { DAY_MS } from '../../../src/simulation/scenarios/commands.ts';
-import { checkChange } from '../../../src/simulation/scenarios/scriptValidation.ts';
-import type { Scenario, ScenarioEntry } from '../../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { getPlaygrounds } from '../../../src/worlds/registry/setups.ts';
-import { getWorld } from '../../../src/worlds/registry/worlds.ts';
-import { requestLink } from '../../stories/support.ts';
+import { DAY_MS } from '#engine/simulation/scenarios/commands.ts';
+import { checkChange } from '#engine/simulation/scenarios/scriptValidation.ts';
+import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { editSpan } from '#page/features/details/Actions/editSpan.ts';
+import { listFields, parseField } from '#page/features/details/Actions/spanFields.ts';
+import { listSpans } from '#page/features/details/Actions/spans.ts';
+import { selectPlayground } from '#runs/playback/selectPlayground.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getPlaygrounds } from '#worlds/registry/setups.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { requestLink } from '../../../runs/stories/support.ts';
 
 const toRun = (scenario: Scenario) => ({
   scenario,

@@ -1,14 +1,14 @@
 import { act, render } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
-import { Card } from '../../../src/features/cards/lazyCard.ts';
-import { getDetailsTabs } from '../../../src/features/details/detailsTabs.ts';
-import { openCard } from '../../../src/features/session/cards/openCard.ts';
-import { loadWorldCards } from '../../../src/features/session/cards/worldCards.ts';
-import { SessionContext } from '../../../src/features/session/useSession.ts';
-import { isPlaygroundPreset } from '../../../src/simulation/scenarios/playgroundPreset.ts';
-import { discardCard } from '../../../src/state/sidePanel/sidePanel.ts';
-import { preloadModules } from '../../../src/ui/index.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
+import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
+import { Card } from '#page/features/cards/lazyCard.ts';
+import { getDetailsTabs } from '#page/features/details/detailsTabs.ts';
+import { openCard } from '#page/features/session/cards/openCard.ts';
+import { loadWorldCards } from '#page/features/session/cards/worldCards.ts';
+import { SessionContext } from '#page/features/session/useSession.ts';
+import { discardCard } from '#page/state/sidePanel/sidePanel.ts';
+import { preloadModules } from '#page/ui/index.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { createTestSession } from '../session/testSession.tsx';
 
 /** The first, middle and last scenario of each world. */

@@ -1,8 +1,8 @@
 import { act, fireEvent, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { describe, expect, it } from 'vitest';
-import { LogGrid } from '../../../src/features/details/LogGrid/LogGrid.tsx';
-import type { Server } from '../../../src/worlds/replicated-queue/model/protocol/index.ts';
+import { LogGrid } from '#page/features/details/LogGrid/LogGrid.tsx';
+import type { Server } from '#worlds/raft/model/protocol/index.ts';
 import { createTestSession, preset, renderWithSession } from '../session/testSession.tsx';
 
 const MS = 1_000;

@@ -1,8 +1,8 @@
 import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, test, vi } from 'vitest';
-import { ParameterControl } from '../../../src/features/details/Controls/ParameterControl.tsx';
-import { getWorld } from '../../../src/worlds/registry/worlds.ts';
+import { ParameterControl } from '#page/features/details/Controls/ParameterControl.tsx';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 test('a refused list of numbers stays in its field, so that it can be corrected', async () => {
   const parameter = getWorld('distribution')!.parameters.find(({ name }) => name === 'brokenWorkers')!;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { searchSettings } from '../../../src/features/details/Controls/searchSettings.ts';
-import { getLoadedWorld, loadCatalogue } from '../../../src/state/catalogues.ts';
+import { searchSettings } from '#page/features/details/Controls/searchSettings.ts';
+import { getLoadedWorld, loadCatalogue } from '#page/state/catalogues.ts';
 
 await loadCatalogue('distribution');
 

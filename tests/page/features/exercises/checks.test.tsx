@@ -1,7 +1,7 @@
 import { render, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { CheckList } from '../../../src/features/exercises/CheckList.tsx';
-import { onResult } from '../../../src/worlds/work-queue/teaching/exercises/onResult/index.ts';
+import { CheckList } from '#page/features/exercises/CheckList.tsx';
+import { onResult } from '#worlds/work-queue/teaching/exercises/onResult/index.ts';
 
 it('counts no check as passed before its test case has run', () => {
   const grading = { testCases: new Map(), isFinished: false };

@@ -1,13 +1,13 @@
 import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, test, vi } from 'vitest';
-import program from '../../../csharp/rules/after-failure/Program.cs?raw';
-import { version } from '../../../package.json';
-import CSharpExercise from '../../../src/features/exercises/CSharpExercise.tsx';
-import { exercises } from '../../../src/worlds/registry/exercises.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import type { Params } from '../../../src/worlds/work-queue/model/parameters.ts';
-import { generateRule } from '../../../src/worlds/work-queue/teaching/exercises/afterFailure/fromSettings.ts';
+import CSharpExercise from '#page/features/exercises/CSharpExercise.tsx';
+import { exercises } from '#worlds/registry/exercises.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import type { Params } from '#worlds/work-queue/model/parameters.ts';
+import { generateRule } from '#worlds/work-queue/teaching/exercises/afterFailure/fromSettings.ts';
+import program from '../../../../csharp/rules/after-failure/Program.cs?raw';
+import { version } from '../../../../package.json';
 
 const exercise = exercises.find(({ id }) => id === 'after-failure')!;
 /** The preset that gives the sliders their initial values. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { gradeInWorker } from '../../../src/features/exercises/gradeInWorker.ts';
-import { onResult } from '../../../src/worlds/work-queue/teaching/exercises/onResult/index.ts';
+import { gradeInWorker } from '#page/features/exercises/gradeInWorker.ts';
+import { onResult } from '#worlds/work-queue/teaching/exercises/onResult/index.ts';
 
 it('does not notify a cancelled listener, not even of completion', async () => {
   const request = { exercise: onResult.id, version: onResult.solution.id };

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { type GradingState, getNextHint } from '../../../src/features/exercises/useGrading.ts';
-import type { GradedTestCase } from '../../../src/grader/gradeVersion.ts';
-import { exercises } from '../../../src/worlds/registry/exercises.ts';
-import type { Hint } from '../../../src/worlds/shared/exercises/exercise.ts';
+import { type GradingState, getNextHint } from '#page/features/exercises/useGrading.ts';
+import type { GradedTestCase } from '#runs/grader/gradeVersion.ts';
+import type { Hint } from '#worlds/common/exercises/exercise.ts';
+import { exercises } from '#worlds/registry/exercises.ts';
 
 it.each(exercises.map((exercise) => [exercise.id, exercise] as const))(
   '%s: hints for a passing check come last',

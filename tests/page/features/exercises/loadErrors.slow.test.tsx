@@ -1,12 +1,12 @@
 import { expect, it, vi } from 'vitest';
-import { gradeInWorker } from '../../../src/features/exercises/gradeInWorker.ts';
-import { runCode } from '../../../src/features/exercises/runCode.ts';
-import type { CodeEvent } from '../../../src/grader/messages.ts';
+import { gradeInWorker } from '#page/features/exercises/gradeInWorker.ts';
+import { runCode } from '#page/features/exercises/runCode.ts';
+import type { CodeEvent } from '#runs/grader/messages.ts';
 
 /* Without workers, the grader is imported on the main thread. Here those imports fail. */
 
-vi.mock('../../../src/grader/gradeVersion.ts', () => Promise.reject(new TypeError('Failed to fetch')));
-vi.mock('../../../src/grader/codeRunner.ts', () => Promise.reject(new TypeError('Failed to fetch')));
+vi.mock('#runs/grader/gradeVersion.ts', () => Promise.reject(new TypeError('Failed to fetch')));
+vi.mock('#runs/grader/codeRunner.ts', () => Promise.reject(new TypeError('Failed to fetch')));
 
 it('reports that a built-in version could not be graded', async () => {
   const result = await new Promise((resolve) => gradeInWorker({ exercise: 'on-result', version: 'any' }, resolve));

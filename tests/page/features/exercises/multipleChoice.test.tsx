@@ -2,13 +2,13 @@ import { fireEvent, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { useState } from 'react';
 import { expect, it } from 'vitest';
-import { MultipleChoice } from '../../../src/features/exercises/MultipleChoice.tsx';
-import { getRuleDraft, readSavedRule } from '../../../src/features/exercises/savedRule.ts';
-import { LessonHostContext } from '../../../src/features/lessons/lessonContext.ts';
-import { type StepTask, StepTaskContext } from '../../../src/features/lessons/stepTask.ts';
-import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { exercises } from '../../../src/worlds/registry/exercises.ts';
-import type { RuleVersion } from '../../../src/worlds/shared/exercises/exercise.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { MultipleChoice } from '#page/features/exercises/MultipleChoice.tsx';
+import { getRuleDraft, readSavedRule } from '#page/features/exercises/savedRule.ts';
+import { LessonHostContext } from '#page/features/lessons/lessonContext.ts';
+import { type StepTask, StepTaskContext } from '#page/features/lessons/stepTask.ts';
+import type { RuleVersion } from '#worlds/common/exercises/exercise.ts';
+import { exercises } from '#worlds/registry/exercises.ts';
 import { createTestSession, renderWithSession } from '../session/testSession.tsx';
 
 /** Renders an exercise with its step's button. */

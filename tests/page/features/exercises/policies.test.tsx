@@ -1,10 +1,10 @@
 import { screen } from '@testing-library/react';
 import { beforeAll, expect, it } from 'vitest';
-import { runScenario } from '../../../src/analysis/run.ts';
-import { PolicyTable } from '../../../src/features/exercises/PolicyTable.tsx';
-import { getSideScenario } from '../../../src/simulation/scenarios/compare.ts';
-import { getLoadedPreset, getLoadedWorld, loadCatalogue } from '../../../src/state/catalogues.ts';
-import { POLICY_BENCHMARK_MS, policyBenchmarks } from '../../../src/worlds/distribution/teaching/days.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import { PolicyTable } from '#page/features/exercises/PolicyTable.tsx';
+import { getLoadedPreset, getLoadedWorld, loadCatalogue } from '#page/state/catalogues.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { POLICY_BENCHMARK_MS, policyBenchmarks } from '#worlds/load-balancing/teaching/days.ts';
 import { createTestSession, renderWithSession } from '../session/testSession.tsx';
 
 beforeAll(() => loadCatalogue('distribution'));

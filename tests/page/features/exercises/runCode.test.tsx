@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { runScenario } from '../../../src/analysis/run.ts';
-import { runCode } from '../../../src/features/exercises/runCode.ts';
-import type { CodeEvent } from '../../../src/grader/messages.ts';
-import { onResult } from '../../../src/worlds/work-queue/teaching/exercises/onResult/index.ts';
-import { world as workQueue } from '../../../src/worlds/work-queue/world.ts';
+import { runCode } from '#page/features/exercises/runCode.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import type { CodeEvent } from '#runs/grader/messages.ts';
+import { onResult } from '#worlds/work-queue/teaching/exercises/onResult/index.ts';
+import { world as workQueue } from '#worlds/work-queue/world.ts';
 
 /** Runs a learner's code and collects all its events. */
 const collectEvents = (code: string, exercise = onResult.id) =>

@@ -1,11 +1,11 @@
 import { fireEvent, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import CodeEditor from '../../../src/features/exercises/CodeEditor.tsx';
-import { CodeExercise } from '../../../src/features/exercises/CodeExercise.tsx';
-import { LessonHostContext } from '../../../src/features/lessons/lessonContext.ts';
-import { Guess } from '../../../src/features/lessons/parts/Guess.tsx';
-import { exercises } from '../../../src/worlds/registry/exercises.ts';
+import CodeEditor from '#page/features/exercises/CodeEditor.tsx';
+import { CodeExercise } from '#page/features/exercises/CodeExercise.tsx';
+import { LessonHostContext } from '#page/features/lessons/lessonContext.ts';
+import { Guess } from '#page/features/lessons/parts/Guess.tsx';
+import { exercises } from '#worlds/registry/exercises.ts';
 import { createTestSession, renderWithSession } from '../session/testSession.tsx';
 
 const exercise = exercises.find(({ id }) => id === 'admit')!;

@@ -1,10 +1,10 @@
 import { act, render, renderHook, screen } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { runCode } from '../../../src/features/exercises/runCode.ts';
-import { StressTest } from '../../../src/features/exercises/StressTest.tsx';
-import { useGrading } from '../../../src/features/exercises/useGrading.ts';
-import { type StepTask, StepTaskContext } from '../../../src/features/lessons/stepTask.ts';
-import { afterFailure } from '../../../src/worlds/work-queue/teaching/exercises/afterFailure/index.ts';
+import { runCode } from '#page/features/exercises/runCode.ts';
+import { StressTest } from '#page/features/exercises/StressTest.tsx';
+import { useGrading } from '#page/features/exercises/useGrading.ts';
+import { type StepTask, StepTaskContext } from '#page/features/lessons/stepTask.ts';
+import { afterFailure } from '#worlds/work-queue/teaching/exercises/afterFailure/index.ts';
 
 let requestCount = 0;
 

@@ -1,7 +1,7 @@
 import { renderHook } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { passesAllChecks, useGrading } from '../../../src/features/exercises/useGrading.ts';
-import { afterFailure } from '../../../src/worlds/work-queue/teaching/exercises/afterFailure/index.ts';
+import { passesAllChecks, useGrading } from '#page/features/exercises/useGrading.ts';
+import { afterFailure } from '#worlds/work-queue/teaching/exercises/afterFailure/index.ts';
 
 it('does not pass a rule that throws in just one test case', async () => {
   const { code } = afterFailure.solution;

@@ -1,16 +1,16 @@
 import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, expect, it, vi } from 'vitest';
-import { runScenario } from '../../../src/analysis/run.ts';
-import Game from '../../../src/features/game/Game.tsx';
-import { toScoreSeconds } from '../../../src/features/game/round.ts';
-import { handleShortcut } from '../../../src/features/player/keyboard.ts';
-import { tapNode, tapNthNode } from '../../../src/features/session/actions.ts';
-import { SessionContext } from '../../../src/features/session/useSession.ts';
-import { createSession, type Session } from '../../../src/playback/session.ts';
-import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { getLoadedPreset, getLoadedWorld, loadCatalogue } from '../../../src/state/catalogues.ts';
-import { isRoundOver } from '../../../src/state/gameRound.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import Game from '#page/features/game/Game.tsx';
+import { toScoreSeconds } from '#page/features/game/round.ts';
+import { handleShortcut } from '#page/features/player/keyboard.ts';
+import { tapNode, tapNthNode } from '#page/features/session/actions.ts';
+import { SessionContext } from '#page/features/session/useSession.ts';
+import { getLoadedPreset, getLoadedWorld, loadCatalogue } from '#page/state/catalogues.ts';
+import { isRoundOver } from '#page/state/gameRound.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { createSession, type Session } from '#runs/playback/session.ts';
 
 beforeAll(() => loadCatalogue('distribution'));
 

@@ -1,9 +1,9 @@
 import { screen } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
-import { LessonHostContext } from '../../../src/features/lessons/lessonContext.ts';
-import { ChallengeSettings } from '../../../src/features/lessons/parts/ChallengeSettings.tsx';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { challenge } from '../../../src/worlds/distribution/teaching/challenge.ts';
+import { LessonHostContext } from '#page/features/lessons/lessonContext.ts';
+import { ChallengeSettings } from '#page/features/lessons/parts/ChallengeSettings.tsx';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { challenge } from '#worlds/load-balancing/teaching/challenge.ts';
 import { createTestSession, renderWithSession } from '../session/testSession.tsx';
 
 class FailingWorker extends EventTarget {

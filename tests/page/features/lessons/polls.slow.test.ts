@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Choice } from '../../../src/curriculum/choice.ts';
-import { findMostPopular, findNextOption } from '../../../src/features/lessons/polls.ts';
+import type { Choice } from '#engine/curriculum/choice.ts';
+import { findMostPopular, findNextOption } from '#page/features/lessons/polls.ts';
 
 test.each([
   { untried: [0, 1, 2], votes: [2, 9, 6], next: 1 },

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { spellStepInCSharp } from '../../../src/features/lessons/stepSpelling.ts';
-import { toCSharpProgram } from '../../../src/features/presenter/csharpPrograms.ts';
-import { programs } from '../../../src/worlds/registry/programs.ts';
-import type { Program } from '../../../src/worlds/shared/programs/program.ts';
-import { getStepTexts, workshops } from '../../curriculum/support/workshops.ts';
+import { spellStepInCSharp } from '#page/features/lessons/stepSpelling.ts';
+import { toCSharpProgram } from '#page/features/presenter/csharpPrograms.ts';
+import type { Program } from '#worlds/common/programs/program.ts';
+import { programs } from '#worlds/registry/programs.ts';
+import { getStepTexts, workshops } from '../../../engine/curriculum/support/workshops.ts';
 
 const listNames = (text: string): readonly string[] => text.match(/\w+(?:\.\w+)*/g) ?? [];
 

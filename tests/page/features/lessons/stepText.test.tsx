@@ -1,13 +1,13 @@
 import { cleanup, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, expect, it } from 'vitest';
-import { getLessonPath } from '../../../src/curriculum/lessonPath.ts';
-import { concepts } from '../../../src/curriculum/reference/concepts.ts';
-import type { Step } from '../../../src/curriculum/step.ts';
-import { getLessonSteps } from '../../../src/features/lessons/lessonSteps.ts';
-import { StepText } from '../../../src/features/player/lesson/stepParts.tsx';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { lessons } from '../../../src/worlds/registry/lessons.ts';
+import { getLessonPath } from '#engine/curriculum/lessonPath.ts';
+import { concepts } from '#engine/curriculum/reference/concepts.ts';
+import type { Step } from '#engine/curriculum/step.ts';
+import { getLessonSteps } from '#page/features/lessons/lessonSteps.ts';
+import { StepText } from '#page/features/player/lesson/stepParts.tsx';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { lessons } from '#worlds/registry/lessons.ts';
 import { preset } from '../session/testSession.tsx';
 
 beforeAll(() => loadCatalogue('work-queue'));

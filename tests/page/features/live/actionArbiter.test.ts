@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { createActionArbiter } from '../../../src/features/live/actionArbiter.ts';
-import { getOtherActors, packActors } from '../../../src/features/live/actors.ts';
-import { createArmRequest, packArmed, unpackArmed } from '../../../src/features/live/armedButtons.ts';
-import { createCaptionSelector } from '../../../src/features/player/caption/captionSelector.ts';
-import { LiveSession } from '../../../src/live-protocol/liveSession.ts';
-import { packGesture, parsePresenterUpdate } from '../../../src/live-protocol/messages.ts';
-import { createSession } from '../../../src/playback/session.ts';
-import type { Command } from '../../../src/simulation/kernel/types.ts';
-import { getSettingCommands } from '../../../src/simulation/scenarios/fixRows.ts';
-import { getLoadedPreset, getLoadedWorld, loadCatalogue } from '../../../src/state/catalogues.ts';
-import { getPlayground } from '../../../src/state/worldModules.ts';
+import type { Command } from '#engine/simulation/kernel/types.ts';
+import { getSettingCommands } from '#engine/simulation/scenarios/fixRows.ts';
+import { createActionArbiter } from '#page/features/live/actionArbiter.ts';
+import { getOtherActors, packActors } from '#page/features/live/actors.ts';
+import { createArmRequest, packArmed, unpackArmed } from '#page/features/live/armedButtons.ts';
+import { createCaptionSelector } from '#page/features/player/caption/captionSelector.ts';
+import { getLoadedPreset, getLoadedWorld, loadCatalogue } from '#page/state/catalogues.ts';
+import { getPlayground } from '#page/state/worldModules.ts';
+import { LiveSession } from '#runs/live-protocol/liveSession.ts';
+import { packGesture, parsePresenterUpdate } from '#runs/live-protocol/messages.ts';
+import { createSession } from '#runs/playback/session.ts';
 
 await Promise.all(['replicated-queue', 'shared-state', 'distribution'].map((id) => loadCatalogue(id)));
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { describeParticipantAction, getActionTemplate } from '../../../src/features/controls/actionDescriptions.ts';
-import { getCommands } from '../../../src/simulation/scenarios/commands.ts';
-import { worlds } from '../../../src/worlds/registry/worlds.ts';
+import { getCommands } from '#engine/simulation/scenarios/commands.ts';
+import { describeParticipantAction, getActionTemplate } from '#page/features/controls/actionDescriptions.ts';
+import { worlds } from '#worlds/registry/worlds.ts';
 
 test('every command has a description, which uses only that command’s fields', () => {
   for (const world of worlds)

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { assignServers, describeVoters } from '../../../src/features/live/voteCoordinator.ts';
+import { assignServers, describeVoters } from '#page/features/live/voteCoordinator.ts';
 
 it('assigns each participant one server, which they keep while away', () => {
   const two = assignServers(['Ada', 'Bob'], 3, {});

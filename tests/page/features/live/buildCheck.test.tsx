@@ -1,8 +1,8 @@
 import { fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { createBuildCheck } from '../../../src/features/live/buildCheck.ts';
-import { writeStored } from '../../../src/state/storage.ts';
-import { useNewVersion } from '../../../src/ui/newVersion.ts';
+import { createBuildCheck } from '#page/features/live/buildCheck.ts';
+import { writeStored } from '#page/state/storage.ts';
+import { useNewVersion } from '#page/ui/newVersion.ts';
 
 const GUESS_KEY = 'lockstep.guess.test';
 

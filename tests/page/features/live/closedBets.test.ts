@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { applyBettingStatus, type BettingStatus, countRecordedBets } from '../../../src/features/live/closedBets.ts';
+import { applyBettingStatus, type BettingStatus, countRecordedBets } from '#page/features/live/closedBets.ts';
 
 const ASK = 'naive';
 type BetRecord = Parameters<typeof applyBettingStatus>[0];

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { openLiveConnection } from '../../../src/features/live/connection.ts';
-import type { SessionUpdate } from '../../../src/live-protocol/messages.ts';
+import { openLiveConnection } from '#page/features/live/connection.ts';
+import type { SessionUpdate } from '#runs/live-protocol/messages.ts';
 
 /** Connects to a fake server whose first response arrives in these chunks. Resolves when the client makes its next request. */
 async function receive(chunks: readonly Uint8Array[]) {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isRefusalCurrent } from '../../../src/features/live/followerNotices.ts';
+import { isRefusalCurrent } from '#page/features/live/followerNotices.ts';
 
 test.each([
   { areActionsAllowed: false, isPlaying: false, expected: ['readOnly'] },

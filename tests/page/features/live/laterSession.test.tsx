@@ -1,12 +1,12 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import { browserStorage } from '../../../src/features/live/browserStorage.ts';
-import { createRecorder } from '../../../src/features/live/recorder.ts';
-import { NOTES_TAB_KEY, readTabKey, saveTabKey } from '../../../src/features/live/savedKeys.ts';
-import { isStandaloneTab } from '../../../src/features/live/standaloneTab.ts';
-import { createSubmitter } from '../../../src/features/live/submitter.ts';
-import { getQuestionKey } from '../../../src/features/room/questionKey.ts';
-import { EMPTY_SUBMISSION } from '../../../src/live-protocol/submissions.ts';
-import { encodeBlob } from '../../../src/simulation/scenarios/blob.ts';
+import { encodeBlob } from '#engine/simulation/scenarios/blob.ts';
+import { browserStorage } from '#page/features/live/browserStorage.ts';
+import { createRecorder } from '#page/features/live/recorder.ts';
+import { NOTES_TAB_KEY, readTabKey, saveTabKey } from '#page/features/live/savedKeys.ts';
+import { isStandaloneTab } from '#page/features/live/standaloneTab.ts';
+import { createSubmitter } from '#page/features/live/submitter.ts';
+import { getQuestionKey } from '#page/features/room/questionKey.ts';
+import { EMPTY_SUBMISSION } from '#runs/live-protocol/submissions.ts';
 import { preset } from '../session/testSession.tsx';
 
 afterEach(() => {

@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { acceptsParticipantActions, performParticipantAction } from '../../../src/features/live/participantActions.ts';
-import type { Command } from '../../../src/simulation/kernel/types.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { usePollStore } from '../../../src/state/pollStore.ts';
-import { setShownPlace } from '../../../src/state/positionStore.ts';
+import type { Command } from '#engine/simulation/kernel/types.ts';
+import { acceptsParticipantActions, performParticipantAction } from '#page/features/live/participantActions.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { usePollStore } from '#page/state/pollStore.ts';
+import { setShownPlace } from '#page/state/positionStore.ts';
 import { createTestSession } from '../session/testSession.tsx';
 import { createWorkQueueSession } from '../stage/support.ts';
 

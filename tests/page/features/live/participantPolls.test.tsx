@@ -1,20 +1,20 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { GOAL_MET, getChoicePoll, getGoalPoll } from '../../../src/features/lessons/polls.ts';
-import { UNANSWERED_NOTICE } from '../../../src/features/live/followerNotices.ts';
-import { createParticipantClient } from '../../../src/features/live/participantClient.ts';
-import { LiveSession } from '../../../src/live-protocol/liveSession.ts';
+import { GOAL_MET, getChoicePoll, getGoalPoll } from '#page/features/lessons/polls.ts';
+import { UNANSWERED_NOTICE } from '#page/features/live/followerNotices.ts';
+import { createParticipantClient } from '#page/features/live/participantClient.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { getLessonState } from '#page/state/lessonPosition.ts';
+import { LiveSession } from '#runs/live-protocol/liveSession.ts';
 import {
   type PresenterLocation,
   parseParticipantUpdate,
   parsePresenterUpdate,
   type SessionUpdate,
-} from '../../../src/live-protocol/messages.ts';
-import { createSession } from '../../../src/playback/session.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { getLessonState } from '../../../src/state/lessonPosition.ts';
-import { getWorld } from '../../../src/worlds/registry/worlds.ts';
-import { doEachJobOnce } from '../../../src/worlds/replicated-queue/teaching/choices.ts';
-import { duplicateAJob } from '../../../src/worlds/replicated-queue/teaching/goals.ts';
+} from '#runs/live-protocol/messages.ts';
+import { createSession } from '#runs/playback/session.ts';
+import { doEachJobOnce } from '#worlds/raft/teaching/choices.ts';
+import { duplicateAJob } from '#worlds/raft/teaching/goals.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { preset } from '../session/testSession.tsx';
 
 const step = { kind: 'fix', id: 'retries', preset: 'at-least-once', title: '', minutes: 1 } as const;

@@ -1,27 +1,27 @@
 import { describe, expect, test } from 'vitest';
-import { createActionArbiter } from '../../../src/features/live/actionArbiter.ts';
-import { performParticipantAction } from '../../../src/features/live/participantActions.ts';
-import { findPlaygroundGesture } from '../../../src/features/live/playgroundGestures.ts';
-import { getRestoreCommands, getToolEffect } from '../../../src/features/stage/tools/tools.ts';
-import { isSameRow, listMoves } from '../../../src/forks/help/moves.ts';
-import { packGesture } from '../../../src/live-protocol/messages.ts';
-import { PLAYGROUND_RESTARTED } from '../../../src/playback/restart.ts';
-import { createSession, type Session } from '../../../src/playback/session.ts';
-import type { Command } from '../../../src/simulation/kernel/types.ts';
+import type { Command } from '#engine/simulation/kernel/types.ts';
 import {
   type FixRow,
   type FixSetting,
   getSettingCommands,
   listOtherSettings,
   readOption,
-} from '../../../src/simulation/scenarios/fixRows.ts';
-import { readSlider } from '../../../src/simulation/scenarios/sliders.ts';
-import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { getLoadedPreset, getLoadedWorld, loadCatalogue } from '../../../src/state/catalogues.ts';
-import { createVerifiedLink } from '../../../src/state/links.ts';
-import { getPlayground } from '../../../src/state/worldModules.ts';
-import { PLAYGROUNDS } from '../../../src/worlds/registry/playgrounds.ts';
-import { getWorldIdOfPreset } from '../../../src/worlds/registry/worldIndex.ts';
+} from '#engine/simulation/scenarios/fixRows.ts';
+import { readSlider } from '#engine/simulation/scenarios/sliders.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { createActionArbiter } from '#page/features/live/actionArbiter.ts';
+import { performParticipantAction } from '#page/features/live/participantActions.ts';
+import { findPlaygroundGesture } from '#page/features/live/playgroundGestures.ts';
+import { getRestoreCommands, getToolEffect } from '#page/features/stage/tools/tools.ts';
+import { getLoadedPreset, getLoadedWorld, loadCatalogue } from '#page/state/catalogues.ts';
+import { createVerifiedLink } from '#page/state/links.ts';
+import { getPlayground } from '#page/state/worldModules.ts';
+import { isSameRow, listMoves } from '#runs/forks/help/moves.ts';
+import { packGesture } from '#runs/live-protocol/messages.ts';
+import { PLAYGROUND_RESTARTED } from '#runs/playback/restart.ts';
+import { createSession, type Session } from '#runs/playback/session.ts';
+import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
+import { getWorldIdOfPreset } from '#worlds/registry/worldIndex.ts';
 
 async function openPlayground(name: string, change: Partial<Scenario> = {}): Promise<Session> {
   const id = `sandbox-${name}`;

@@ -1,8 +1,8 @@
 import { render } from '@testing-library/react';
 import { StrictMode } from 'react';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { joinAsPresenter } from '../../../src/features/live/joinAsPresenter.tsx';
-import { getPositionKey } from '../../../src/features/live/presenterPosition.ts';
+import { joinAsPresenter } from '#page/features/live/joinAsPresenter.tsx';
+import { getPositionKey } from '#page/features/live/presenterPosition.ts';
 
 /* The timers, listeners and channels of a presenter's page run only while that page is mounted. */
 

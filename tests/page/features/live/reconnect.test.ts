@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { openLiveConnection } from '../../../src/features/live/connection.ts';
+import { openLiveConnection } from '#page/features/live/connection.ts';
 
 type Network = {
   state: 'up' | 'stalled' | 'refusing';

@@ -1,25 +1,25 @@
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { getChoicePoll, getGoalPoll } from '../../../src/features/lessons/polls.ts';
-import type { DeviceStorage } from '../../../src/features/live/browserStorage.ts';
-import { getServerId, type LiveConnection } from '../../../src/features/live/connection.ts';
-import { summarizeRecord } from '../../../src/features/live/presenterSummary.ts';
-import { createRecorder } from '../../../src/features/live/recorder.ts';
-import { createSubmitter } from '../../../src/features/live/submitter.ts';
-import { getRecordedRuns, getRecordKey } from '../../../src/features/live/workshopRecord.ts';
-import { getQuestionKey } from '../../../src/features/room/questionKey.ts';
-import { renderSessionSummary } from '../../../src/features/room/sessionSummary.ts';
-import { LiveSession } from '../../../src/live-protocol/liveSession.ts';
+import { getChoicePoll, getGoalPoll } from '#page/features/lessons/polls.ts';
+import type { DeviceStorage } from '#page/features/live/browserStorage.ts';
+import { getServerId, type LiveConnection } from '#page/features/live/connection.ts';
+import { summarizeRecord } from '#page/features/live/presenterSummary.ts';
+import { createRecorder } from '#page/features/live/recorder.ts';
+import { createSubmitter } from '#page/features/live/submitter.ts';
+import { getRecordedRuns, getRecordKey } from '#page/features/live/workshopRecord.ts';
+import { getQuestionKey } from '#page/features/room/questionKey.ts';
+import { renderSessionSummary } from '#page/features/room/sessionSummary.ts';
+import { LiveSession } from '#runs/live-protocol/liveSession.ts';
 import {
   parseParticipantUpdate,
   parseSubmissions,
   type SessionUpdate,
   type SubmissionChange,
-} from '../../../src/live-protocol/messages.ts';
-import { exercises } from '../../../src/worlds/registry/exercises.ts';
-import { textFields } from '../../../src/worlds/registry/workshops/textFields.prepared.ts';
-import { doEachJobOnce } from '../../../src/worlds/replicated-queue/teaching/choices.ts';
-import { duplicateAJob } from '../../../src/worlds/replicated-queue/teaching/goals.ts';
+} from '#runs/live-protocol/messages.ts';
+import { doEachJobOnce } from '#worlds/raft/teaching/choices.ts';
+import { duplicateAJob } from '#worlds/raft/teaching/goals.ts';
+import { exercises } from '#worlds/registry/exercises.ts';
+import { textFields } from '#worlds/registry/workshops/textFields.prepared.ts';
 import { preset } from '../session/testSession.tsx';
 
 const RUNS = ['naive', 'poison', 'kill-the-leader'].map(preset);

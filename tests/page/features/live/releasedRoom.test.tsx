@@ -1,13 +1,13 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { getLessonPath } from '../../../src/curriculum/lessonPath.ts';
-import { browserStorage } from '../../../src/features/live/browserStorage.ts';
-import { resetPosition, restorePosition } from '../../../src/features/live/presenterPosition.ts';
-import { summarizeRecord } from '../../../src/features/live/presenterSummary.ts';
-import { createSubmitter } from '../../../src/features/live/submitter.ts';
-import { readRecord } from '../../../src/features/live/workshopRecord.ts';
-import { findLinkedStep } from '../../../src/features/player/lesson/findStep.ts';
-import { parseLessonQuery } from '../../../src/state/lessonQuery.ts';
-import { workshop as content } from '../../../src/worlds/work-queue/teaching/workshop.ts';
+import { getLessonPath } from '#engine/curriculum/lessonPath.ts';
+import { browserStorage } from '#page/features/live/browserStorage.ts';
+import { resetPosition, restorePosition } from '#page/features/live/presenterPosition.ts';
+import { summarizeRecord } from '#page/features/live/presenterSummary.ts';
+import { createSubmitter } from '#page/features/live/submitter.ts';
+import { readRecord } from '#page/features/live/workshopRecord.ts';
+import { findLinkedStep } from '#page/features/player/lesson/findStep.ts';
+import { parseLessonQuery } from '#page/state/lessonQuery.ts';
+import { workshop as content } from '#worlds/work-queue/teaching/workshop.ts';
 import released from './room-1.6.0.json' with { type: 'json' };
 
 /* Captured from the pages of 1.6.0: the projector is at Workshop 1's rule, and a phone has passed 2 of its 3 checks. */

@@ -1,8 +1,8 @@
 import { render, screen } from '@testing-library/react';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { browserStorage } from '../../../src/features/live/browserStorage.ts';
-import { joinLiveSession } from '../../../src/features/live/join.tsx';
-import { getSecretKey, readBrowserKey, readTabKey, SECRET_TAB_KEY } from '../../../src/features/live/savedKeys.ts';
+import { browserStorage } from '#page/features/live/browserStorage.ts';
+import { joinLiveSession } from '#page/features/live/join.tsx';
+import { getSecretKey, readBrowserKey, readTabKey, SECRET_TAB_KEY } from '#page/features/live/savedKeys.ts';
 
 test('the URL of an earlier workshop’s projector says so, and leaves the current secret in the browser', async () => {
   onTestFinished(() => {

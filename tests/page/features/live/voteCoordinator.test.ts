@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { createVoteCoordinator } from '../../../src/features/live/voteCoordinator.ts';
-import { createSession, type Session } from '../../../src/playback/session.ts';
-import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { getWorld } from '../../../src/worlds/registry/worlds.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { createVoteCoordinator } from '#page/features/live/voteCoordinator.ts';
+import { createSession, type Session } from '#runs/playback/session.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 const election = catalogue.presets.find(({ preset }) => preset === 'two-elections')!;
 const scenario: Scenario = { ...election, rule: { name: 'castVote', decisions: [] } };

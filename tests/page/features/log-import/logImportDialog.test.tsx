@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import LogImportDialog from '../../../src/features/log-import/LogImportDialog.tsx';
-import type { ImportRequest, ImportResponse } from '../../../src/features/log-import/workerMessages.ts';
-import { importLog } from '../../../src/log-parser/index.ts';
-import { needsReport } from '../../../src/log-parser/replayScope.ts';
+import LogImportDialog from '#page/features/log-import/LogImportDialog.tsx';
+import type { ImportRequest, ImportResponse } from '#page/features/log-import/workerMessages.ts';
+import { importLog } from '#tools/log-parser/index.ts';
+import { needsReport } from '#tools/log-parser/replayScope.ts';
 
 /** A worker that answers only when the test tells it to. */
 class ManualWorker extends EventTarget {
@@ -69,7 +69,7 @@ test('shows the progress of reading, and cancelling ends the worker', async () =
   expect(worker.isTerminated).toBe(true);
 });
 
-const readLines = (name: string) => readFileSync(`tests/log-parser/${name}`, 'utf8').split('\n');
+const readLines = (name: string) => readFileSync(`tests/tools/log-parser/${name}`, 'utf8').split('\n');
 const getRows = (caption: string) =>
   [...screen.getByRole<HTMLTableElement>('table', { name: caption }).rows].map(({ cells }) =>
     [...cells].map(({ textContent }) => textContent),

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { isModelAccurate, measureModelAccuracy } from '../../../src/features/log-import/modelAccuracy.ts';
-import { readLog } from '../../../src/log-parser/index.ts';
+import { isModelAccurate, measureModelAccuracy } from '#page/features/log-import/modelAccuracy.ts';
+import { readLog } from '#tools/log-parser/index.ts';
 
 test.each([
   { observedMs: 10_400, simulatedMs: 8_850, precisionMs: 1, isAccurate: true },

@@ -1,9 +1,9 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, expect, test } from 'vitest';
-import LogImportDialog from '../../../src/features/log-import/LogImportDialog.tsx';
-import { readLink } from '../../../src/simulation/scenarios/link.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { at } from '../../log-parser/parsedLog.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import LogImportDialog from '#page/features/log-import/LogImportDialog.tsx';
+import { catalogue } from '#worlds/registry/library.ts';
+import { at } from '../../../tools/log-parser/parsedLog.ts';
 
 afterEach(cleanup);
 

@@ -1,7 +1,7 @@
 import { act } from '@testing-library/react';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { Announcer } from '../../../src/features/player/Announcer.tsx';
-import { scrubbing } from '../../../src/features/timeline/scrubbing.ts';
+import { Announcer } from '#page/features/player/Announcer.tsx';
+import { scrubbing } from '#page/features/timeline/scrubbing.ts';
 import { createTestSession, preset, renderWithSession } from '../session/testSession.tsx';
 
 test('announces a violation once, during playback, and the position after a pause', () => {

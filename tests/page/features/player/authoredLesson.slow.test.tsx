@@ -3,16 +3,16 @@ import { File } from 'node:buffer';
 import { act, cleanup, render, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import CustomLessonPage from '../../../src/features/authoring/lessons/CustomLessonPage.tsx';
-import { openCard } from '../../../src/features/authoring/lessons/customCards.ts';
-import PlayerPage from '../../../src/features/player/PlayerPage.tsx';
-import { importWork } from '../../../src/features/work/storedWork.ts';
-import * as sessions from '../../../src/playback/session.ts';
-import type { CustomCard, CustomLesson } from '../../../src/simulation/scenarios/customLesson.ts';
-import { getLoadedPreset, loadCatalogue } from '../../../src/state/catalogues.ts';
-import { setLessonState } from '../../../src/state/lessonPosition.ts';
-import { readLessons, saveLesson } from '../../../src/state/savedLessons.ts';
-import * as files from '../../../src/state/saveFile.ts';
+import type { CustomCard, CustomLesson } from '#engine/simulation/scenarios/customLesson.ts';
+import CustomLessonPage from '#page/features/authoring/lessons/CustomLessonPage.tsx';
+import { openCard } from '#page/features/authoring/lessons/customCards.ts';
+import PlayerPage from '#page/features/player/PlayerPage.tsx';
+import { importWork } from '#page/features/work/storedWork.ts';
+import { getLoadedPreset, loadCatalogue } from '#page/state/catalogues.ts';
+import { setLessonState } from '#page/state/lessonPosition.ts';
+import { readLessons, saveLesson } from '#page/state/savedLessons.ts';
+import * as files from '#page/state/saveFile.ts';
+import * as sessions from '#runs/playback/session.ts';
 import { openDetails } from './controls.ts';
 
 const ANSWERS = [{ text: 'תור SQS ריק', right: true }, { text: 'base*2^n*jitter' }] as const;
@@ -36,7 +36,7 @@ async function play(key: string, fields: Pick<CustomLesson, 'cards' | 'lang'>, i
   return createSession.mock.results[0]!.value as sessions.Session;
 }
 
-beforeAll(() => Promise.all([loadCatalogue('work-queue'), import('../../../src/features/player/lessonComponents.ts')]));
+beforeAll(() => Promise.all([loadCatalogue('work-queue'), import('#page/features/player/lessonComponents.ts')]));
 
 beforeEach(() => {
   localStorage.clear();

@@ -1,10 +1,10 @@
 import { act, cleanup, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { askAboutScore } from '../../../src/features/player/readout/askAboutScore.ts';
-import { openCard } from '../../../src/features/session/cards/openCard.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { useSidePanel } from '../../../src/state/sidePanel/sidePanel.ts';
+import { askAboutScore } from '#page/features/player/readout/askAboutScore.ts';
+import { openCard } from '#page/features/session/cards/openCard.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { useSidePanel } from '#page/state/sidePanel/sidePanel.ts';
 import { finishSeek, follow, getRun, getSession, go, open, reload, setUpPlayer } from './player.tsx';
 
 beforeAll(() => loadCatalogue('work-queue'));

@@ -1,9 +1,9 @@
 import { act, cleanup, fireEvent, render } from '@testing-library/react';
 import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
-import { useRoute } from '../../../src/app/useRoute.ts';
-import PlayerPage from '../../../src/features/player/PlayerPage.tsx';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { openLink } from '../../../src/state/openLink.ts';
+import { useRoute } from '#page/app/useRoute.ts';
+import PlayerPage from '#page/features/player/PlayerPage.tsx';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { openLink } from '#page/state/openLink.ts';
 import { preset } from '../session/testSession.tsx';
 import { revealAction } from './controls.ts';
 

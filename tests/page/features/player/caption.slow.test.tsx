@@ -1,12 +1,12 @@
 import { act, renderHook, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
-import { narrate } from '../../../src/analysis/narrate.ts';
-import { Caption } from '../../../src/features/player/caption/Caption.tsx';
-import { loadNarration } from '../../../src/features/player/caption/captionTrack.ts';
-import { setAnalysisWorkerFactory } from '../../../src/features/session/analysis/analysisClient.ts';
-import type { Session } from '../../../src/playback/session.ts';
-import { useWhyQuery } from '../../../src/state/sidePanel/sidePanel.ts';
+import { Caption } from '#page/features/player/caption/Caption.tsx';
+import { loadNarration } from '#page/features/player/caption/captionTrack.ts';
+import { setAnalysisWorkerFactory } from '#page/features/session/analysis/analysisClient.ts';
+import { useWhyQuery } from '#page/state/sidePanel/sidePanel.ts';
+import { narrate } from '#runs/analysis/narrate.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { createTestSession, renderWithSession } from '../session/testSession.tsx';
 
 const SECOND = 1_000_000;

@@ -1,12 +1,12 @@
 import { act, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { AnalysisRequest, AnalysisResponse } from '../../../src/analysis/worker.ts';
-import { Caption } from '../../../src/features/player/caption/Caption.tsx';
-import { setAnalysisWorkerFactory } from '../../../src/features/session/analysis/analysisClient.ts';
-import type { Narration } from '../../../src/narration/types.ts';
-import { getSpeedFactor } from '../../../src/playback/slowMotion.ts';
-import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
+import type { Narration } from '#engine/narration/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { Caption } from '#page/features/player/caption/Caption.tsx';
+import { setAnalysisWorkerFactory } from '#page/features/session/analysis/analysisClient.ts';
+import type { AnalysisRequest, AnalysisResponse } from '#runs/analysis/worker.ts';
+import { getSpeedFactor } from '#runs/playback/slowMotion.ts';
 import { createTestSession, renderWithSession } from '../session/testSession.tsx';
 
 let requests: AnalysisRequest[];

@@ -1,9 +1,9 @@
 import { act, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { openCard } from '../../../src/features/session/cards/openCard.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { closeCard, openDetails, useSidePanel } from '../../../src/state/sidePanel/sidePanel.ts';
+import { openCard } from '#page/features/session/cards/openCard.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { closeCard, openDetails, useSidePanel } from '#page/state/sidePanel/sidePanel.ts';
 import { betAndRun, finishSeek, getRun, getSession, open, press, setUpPlayer, skipToResult } from './player.tsx';
 
 beforeAll(() => Promise.all(['work-queue', 'replicated-queue'].map(loadCatalogue)));

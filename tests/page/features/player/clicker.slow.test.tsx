@@ -1,12 +1,12 @@
 import { act, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { getLessonPath } from '../../../src/curriculum/lessonPath.ts';
-import { getPanelButton } from '../../../src/features/lessons/panelStore.ts';
-import { NO_CLOCK } from '../../../src/features/presenter/lessonClock.ts';
-import { executeNotesCommand, getNotesUpdate } from '../../../src/features/presenter/notesChannel.ts';
-import { getLessonClock, setLessonClock } from '../../../src/features/presenter/projectorStore.ts';
-import { workshop } from '../../../src/worlds/replicated-queue/teaching/workshop.ts';
+import { getLessonPath } from '#engine/curriculum/lessonPath.ts';
+import { getPanelButton } from '#page/features/lessons/panelStore.ts';
+import { NO_CLOCK } from '#page/features/presenter/lessonClock.ts';
+import { executeNotesCommand, getNotesUpdate } from '#page/features/presenter/notesChannel.ts';
+import { getLessonClock, setLessonClock } from '#page/features/presenter/projectorStore.ts';
+import { workshop } from '#worlds/raft/teaching/workshop.ts';
 import { expectPrimary, getRun, open, panel, press, setUpPlayer } from './player.tsx';
 
 setUpPlayer();

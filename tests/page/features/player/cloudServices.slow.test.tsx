@@ -1,9 +1,9 @@
 import { screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
-import type { ServiceId } from '../../../src/curriculum/reference/services.ts';
-import { getServiceHref } from '../../../src/state/serviceLinks.ts';
-import { CLOUD_SERVICES } from '../../support/cloudServices.ts';
+import type { ServiceId } from '#engine/curriculum/reference/services.ts';
+import { getServiceHref } from '#page/state/serviceLinks.ts';
+import { CLOUD_SERVICES } from '../../../support/cloudServices.ts';
 import { betAndRun, getPanel, getRun, open, panel, press, setUpPlayer, skipToResult } from './player.tsx';
 
 setUpPlayer();

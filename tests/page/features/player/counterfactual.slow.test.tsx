@@ -1,13 +1,13 @@
 import { act, cleanup, render, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, expect, it, vi } from 'vitest';
-import { scoreboardParts } from '../../../src/features/player/readout/lazyScoreboard.ts';
-import { Readout } from '../../../src/features/player/readout/Readout.tsx';
-import { readCounterfactual } from '../../../src/features/session/counterfactual/useCounterfactual.ts';
-import { SessionContext } from '../../../src/features/session/useSession.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { openLink } from '../../forks/support.ts';
-import type { PlaygroundDriver } from '../../support/playground/driver.ts';
+import { scoreboardParts } from '#page/features/player/readout/lazyScoreboard.ts';
+import { Readout } from '#page/features/player/readout/Readout.tsx';
+import { readCounterfactual } from '#page/features/session/counterfactual/useCounterfactual.ts';
+import { SessionContext } from '#page/features/session/useSession.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { openLink } from '../../../runs/forks/support.ts';
+import type { PlaygroundDriver } from '../../../support/playground/driver.ts';
 import { emulatePhone } from './player.tsx';
 
 const FAILURES = 'set:failureProbability=0.5@9000';

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { fireEvent, render, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import CSharpPage from '../../../src/app/pages/CSharpPage.tsx';
-import { csharpInterfaces } from '../../../src/curriculum/reference/csharp.ts';
-import { getWorldIdOfPreset, isListed } from '../../../src/worlds/registry/worldIndex.ts';
+import { csharpInterfaces } from '#engine/curriculum/reference/csharp.ts';
+import CSharpPage from '#page/app/pages/CSharpPage.tsx';
+import { getWorldIdOfPreset, isListed } from '#worlds/registry/worldIndex.ts';
 
-const programs = Object.keys(import.meta.glob('../../../csharp/rules/*/Program.cs'));
+const programs = Object.keys(import.meta.glob('../../../../csharp/rules/*/Program.cs'));
 
 test('begins with the command that builds the chosen program', () => {
   render(<CSharpPage />);

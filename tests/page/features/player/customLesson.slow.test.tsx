@@ -1,11 +1,11 @@
 import { act, render, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import PlayerPage from '../../../src/features/player/PlayerPage.tsx';
-import type { CustomLesson } from '../../../src/simulation/scenarios/customLesson.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { getLessonPosition } from '../../../src/state/lessonPosition.ts';
-import { readLessons, saveLesson } from '../../../src/state/savedLessons.ts';
+import type { CustomLesson } from '#engine/simulation/scenarios/customLesson.ts';
+import PlayerPage from '#page/features/player/PlayerPage.tsx';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { getLessonPosition } from '#page/state/lessonPosition.ts';
+import { readLessons, saveLesson } from '#page/state/savedLessons.ts';
 import { openDetails } from './controls.ts';
 
 const CARDS: CustomLesson['cards'] = [
@@ -28,7 +28,7 @@ function open(position: object, query = 's=naive', key = 'link-1'): void {
 const panel = () => within(screen.getByRole('region', { name: 'Guide' }));
 const press = async (name: string | RegExp) => userEvent.click(await panel().findByRole('button', { name }));
 
-beforeAll(() => Promise.all([loadCatalogue('work-queue'), import('../../../src/features/player/lessonComponents.ts')]));
+beforeAll(() => Promise.all([loadCatalogue('work-queue'), import('#page/features/player/lessonComponents.ts')]));
 
 beforeEach(() => {
   localStorage.clear();

@@ -1,9 +1,9 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { beforeAll, expect, it } from 'vitest';
-import { listElections, readElection } from '../../../src/features/cards/election/readElection.ts';
-import { openCard } from '../../../src/features/session/cards/openCard.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { useSidePanel } from '../../../src/state/sidePanel/sidePanel.ts';
+import { listElections, readElection } from '#page/features/cards/election/readElection.ts';
+import { openCard } from '#page/features/session/cards/openCard.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { useSidePanel } from '#page/state/sidePanel/sidePanel.ts';
 import { finishSeek, getRun, getSession, open, setUpPlayer } from './player.tsx';
 
 beforeAll(() => loadCatalogue('replicated-queue'));

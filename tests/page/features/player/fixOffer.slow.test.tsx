@@ -1,14 +1,14 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { createLocalWorker } from '../../../src/analysis/localWorker.ts';
-import { Invariants } from '../../../src/features/details/Invariants/Invariants.tsx';
-import { WhyLink } from '../../../src/features/player/guide/verdictParts.tsx';
-import { setAnalysisWorkerFactory } from '../../../src/features/session/analysis/analysisClient.ts';
-import { msToMicros } from '../../../src/simulation/kernel/time.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { useSidePanel } from '../../../src/state/sidePanel/sidePanel.ts';
-import { getWorld } from '../../../src/worlds/registry/worlds.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { Invariants } from '#page/features/details/Invariants/Invariants.tsx';
+import { WhyLink } from '#page/features/player/guide/verdictParts.tsx';
+import { setAnalysisWorkerFactory } from '#page/features/session/analysis/analysisClient.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { useSidePanel } from '#page/state/sidePanel/sidePanel.ts';
+import { createLocalWorker } from '#runs/analysis/localWorker.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { createTestSession, preset, renderWithSession } from '../session/testSession.tsx';
 import { open, setUpPlayer } from './player.tsx';
 

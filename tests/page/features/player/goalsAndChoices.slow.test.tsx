@@ -1,16 +1,12 @@
 import { act, cleanup, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { readChoice } from '../../../src/state/choices.ts';
-import { tuneTheTimeout } from '../../../src/worlds/leader-election/teaching/goals.ts';
-import { doEachJobOnce } from '../../../src/worlds/replicated-queue/teaching/choices.ts';
-import {
-  duplicateAJob,
-  electTwoLeaders,
-  failOverInOneElection,
-} from '../../../src/worlds/replicated-queue/teaching/goals.ts';
-import { runEachSlotOnce } from '../../../src/worlds/shared-state/teaching/choices.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { readChoice } from '#page/state/choices.ts';
+import { tuneTheTimeout } from '#worlds/leader-election/teaching/goals.ts';
+import { doEachJobOnce } from '#worlds/raft/teaching/choices.ts';
+import { duplicateAJob, electTwoLeaders, failOverInOneElection } from '#worlds/raft/teaching/goals.ts';
+import { runEachSlotOnce } from '#worlds/shared-state/teaching/choices.ts';
 import { preset } from '../session/testSession.tsx';
 import {
   betAndRun,
@@ -38,7 +34,7 @@ beforeAll(() =>
     loadCatalogue('replicated-queue'),
     loadCatalogue('leader-election'),
     loadCatalogue('shared-state'),
-    import('../../../src/features/player/lessonComponents.ts'),
+    import('#page/features/player/lessonComponents.ts'),
   ]),
 );
 setUpPlayer();

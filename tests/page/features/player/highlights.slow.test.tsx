@@ -1,14 +1,14 @@
 import { act, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
-import { Caption } from '../../../src/features/player/caption/Caption.tsx';
-import { loadNarration } from '../../../src/features/player/caption/captionTrack.ts';
-import { getHighlightedText, highlightStore } from '../../../src/features/session/highlightStore.ts';
-import { WorldStage } from '../../../src/features/stage/WorldStage.tsx';
-import { Why } from '../../../src/features/why/Why.tsx';
-import type { Session } from '../../../src/playback/session.ts';
-import type { WhyQuery } from '../../../src/state/sidePanel/whyQuery.ts';
-import { stage } from '../../../src/worlds/replicated-queue/picture/stage.ts';
+import { Caption } from '#page/features/player/caption/Caption.tsx';
+import { loadNarration } from '#page/features/player/caption/captionTrack.ts';
+import { getHighlightedText, highlightStore } from '#page/features/session/highlightStore.ts';
+import { WorldStage } from '#page/features/stage/WorldStage.tsx';
+import { Why } from '#page/features/why/Why.tsx';
+import type { WhyQuery } from '#page/state/sidePanel/whyQuery.ts';
+import type { Session } from '#runs/playback/session.ts';
+import { stage } from '#worlds/raft/picture/stage.ts';
 import { createTestSession, preset, renderWithSession } from '../session/testSession.tsx';
 import { mockStageSize } from '../stage/support.ts';
 

@@ -1,16 +1,16 @@
 import { act, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { getLessonPath } from '../../../src/curriculum/lessonPath.ts';
-import { editRule } from '../../../src/features/exercises/savedRule.ts';
-import { saveChallengeSetting } from '../../../src/features/lessons/challengeSettings.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { usePositionStore } from '../../../src/state/positionStore.ts';
-import { worldIndex } from '../../../src/worlds/registry/worldIndex.ts';
-import { workshop as consensus } from '../../../src/worlds/replicated-queue/teaching/workshop.ts';
-import { challenge } from '../../../src/worlds/work-queue/teaching/challenge.ts';
-import { afterFailure } from '../../../src/worlds/work-queue/teaching/exercises/afterFailure/index.ts';
-import { workshop } from '../../../src/worlds/work-queue/teaching/workshop.ts';
+import { getLessonPath } from '#engine/curriculum/lessonPath.ts';
+import { editRule } from '#page/features/exercises/savedRule.ts';
+import { saveChallengeSetting } from '#page/features/lessons/challengeSettings.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { usePositionStore } from '#page/state/positionStore.ts';
+import { workshop as consensus } from '#worlds/raft/teaching/workshop.ts';
+import { worldIndex } from '#worlds/registry/worldIndex.ts';
+import { challenge } from '#worlds/work-queue/teaching/challenge.ts';
+import { afterFailure } from '#worlds/work-queue/teaching/exercises/afterFailure/index.ts';
+import { workshop } from '#worlds/work-queue/teaching/workshop.ts';
 import { preset } from '../session/testSession.tsx';
 import { chooseFromMenu } from './controls.ts';
 import {
@@ -35,8 +35,8 @@ import {
 } from './player.tsx';
 
 // The page uses 100 runs per goal; 4 are enough here.
-vi.mock('../../../src/worlds/work-queue/teaching/challenge.ts', async (original) => {
-  const { challenge } = await original<typeof import('../../../src/worlds/work-queue/teaching/challenge.ts')>();
+vi.mock('#worlds/work-queue/teaching/challenge.ts', async (original) => {
+  const { challenge } = await original<typeof import('#worlds/work-queue/teaching/challenge.ts')>();
   return { challenge: { ...challenge, runCount: 4 } };
 });
 
@@ -44,8 +44,8 @@ vi.mock('../../../src/worlds/work-queue/teaching/challenge.ts', async (original)
 beforeAll(() =>
   Promise.all([
     ...worldIndex.map(({ world }) => loadCatalogue(world)),
-    import('../../../src/features/player/lessonComponents.ts'),
-    import('../../../src/features/exercises/Exercise.tsx'),
+    import('#page/features/player/lessonComponents.ts'),
+    import('#page/features/exercises/Exercise.tsx'),
   ]),
 );
 setUpPlayer();

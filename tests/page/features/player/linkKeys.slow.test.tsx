@@ -1,16 +1,16 @@
 import { act, screen, waitFor } from '@testing-library/react';
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { readPins } from '../../../scripts/pins/store.ts';
-import { createParticipantClient } from '../../../src/features/live/participantClient.ts';
-import { createPresenterClient } from '../../../src/features/live/presenterClient.ts';
-import { LiveSession } from '../../../src/live-protocol/liveSession.ts';
-import { parsePresenterUpdate } from '../../../src/live-protocol/messages.ts';
-import { createSession } from '../../../src/playback/session.ts';
-import { getLoadedWorld, loadCatalogue } from '../../../src/state/catalogues.ts';
-import { createLink } from '../../../src/state/links.ts';
-import { getShownView } from '../../../src/state/offeredViews.ts';
-import { usePositionStore } from '../../../src/state/positionStore.ts';
-import { applyTheme } from '../../../src/ui/theme.ts';
+import { createParticipantClient } from '#page/features/live/participantClient.ts';
+import { createPresenterClient } from '#page/features/live/presenterClient.ts';
+import { getLoadedWorld, loadCatalogue } from '#page/state/catalogues.ts';
+import { createLink } from '#page/state/links.ts';
+import { getShownView } from '#page/state/offeredViews.ts';
+import { usePositionStore } from '#page/state/positionStore.ts';
+import { applyTheme } from '#page/ui/theme.ts';
+import { LiveSession } from '#runs/live-protocol/liveSession.ts';
+import { parsePresenterUpdate } from '#runs/live-protocol/messages.ts';
+import { createSession } from '#runs/playback/session.ts';
+import { readPins } from '../../../../scripts/pins/store.ts';
 import { preset } from '../session/testSession.tsx';
 import { finishSeek, getRun, open, setUpPlayer } from './player.tsx';
 

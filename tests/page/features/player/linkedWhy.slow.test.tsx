@@ -1,11 +1,11 @@
 import { act, cleanup, screen, waitFor } from '@testing-library/react';
 import { beforeAll, expect, it } from 'vitest';
-import { askAboutScore } from '../../../src/features/player/readout/askAboutScore.ts';
-import { askWhy } from '../../../src/features/session/askWhy.ts';
-import type { Session } from '../../../src/playback/session.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { closeWhy, useSidePanel } from '../../../src/state/sidePanel/sidePanel.ts';
-import { getPlayground } from '../../../src/state/worldModules.ts';
+import { askAboutScore } from '#page/features/player/readout/askAboutScore.ts';
+import { askWhy } from '#page/features/session/askWhy.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { closeWhy, useSidePanel } from '#page/state/sidePanel/sidePanel.ts';
+import { getPlayground } from '#page/state/worldModules.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { finishSeek, getRun, getSession, open, setUpPlayer } from './player.tsx';
 
 beforeAll(() => Promise.all(['shared-state', 'work-queue'].map(loadCatalogue)));

@@ -1,7 +1,7 @@
 import { screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
 import { openDetails } from './controls.ts';
 import { expectPrimary, follow, open, setUpPlayer } from './player.tsx';
 

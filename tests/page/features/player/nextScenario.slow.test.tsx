@@ -1,9 +1,9 @@
 import { act, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { queryOnCallResult } from '../../../src/features/session/analysis/runAnalysisQueries.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { sendToPanel } from '../../../src/state/sidePanel/sidePanel.ts';
+import { queryOnCallResult } from '#page/features/session/analysis/runAnalysisQueries.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { sendToPanel } from '#page/state/sidePanel/sidePanel.ts';
 import { preset } from '../session/testSession.tsx';
 import { openDetails } from './controls.ts';
 import { emulatePhone, follow, getRun, getSession, go, open, panel, setUpPlayer } from './player.tsx';
@@ -14,7 +14,7 @@ beforeAll(() =>
   Promise.all([
     loadCatalogue('work-queue'),
     loadCatalogue('streams'),
-    import('../../../src/features/player/lessonComponents.ts'),
+    import('#page/features/player/lessonComponents.ts'),
   ]),
 );
 setUpPlayer();

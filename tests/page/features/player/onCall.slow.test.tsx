@@ -1,17 +1,17 @@
 import { act, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, expect, it, vi } from 'vitest';
-import { createLocalWorker } from '../../../src/analysis/localWorker.ts';
-import Game from '../../../src/features/game/Game.tsx';
-import { setAnalysisWorkerFactory } from '../../../src/features/session/analysis/analysisClient.ts';
-import { useRunAnalysisQuery } from '../../../src/features/session/analysis/useRunAnalysisQuery.ts';
-import { startAgain } from '../../../src/features/timeline/startAgain.ts';
-import RunAnalysis from '../../../src/features/why/analysis/RunAnalysis.tsx';
-import type { Session } from '../../../src/playback/session.ts';
-import type { Json } from '../../../src/simulation/kernel/types.ts';
-import { getLoadedPreset, loadCatalogue } from '../../../src/state/catalogues.ts';
-import { closeRunAnalysis } from '../../../src/state/sidePanel/sidePanel.ts';
-import { getWorld } from '../../../src/worlds/registry/worlds.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import Game from '#page/features/game/Game.tsx';
+import { setAnalysisWorkerFactory } from '#page/features/session/analysis/analysisClient.ts';
+import { useRunAnalysisQuery } from '#page/features/session/analysis/useRunAnalysisQuery.ts';
+import { startAgain } from '#page/features/timeline/startAgain.ts';
+import RunAnalysis from '#page/features/why/analysis/RunAnalysis.tsx';
+import { getLoadedPreset, loadCatalogue } from '#page/state/catalogues.ts';
+import { closeRunAnalysis } from '#page/state/sidePanel/sidePanel.ts';
+import { createLocalWorker } from '#runs/analysis/localWorker.ts';
+import type { Session } from '#runs/playback/session.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { createTestSession, renderWithSession } from '../session/testSession.tsx';
 
 beforeAll(() => loadCatalogue('work-queue'));

@@ -1,11 +1,11 @@
 import { beforeAll, expect, test } from 'vitest';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { preventStaleReads } from '../../../src/worlds/replicated-queue/teaching/choices.ts';
-import { verdicts } from '../../../src/worlds/replicated-queue/teaching/verdicts.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { preventStaleReads } from '#worlds/raft/teaching/choices.ts';
+import { verdicts } from '#worlds/raft/teaching/verdicts.ts';
 import { getPanel, heading, open, press, pressPrimary, setUpPlayer, skipToResult } from './player.tsx';
 
 beforeAll(() => loadCatalogue('replicated-queue'));
-beforeAll(() => import('../../../src/features/player/lessonComponents.ts'));
+beforeAll(() => import('#page/features/player/lessonComponents.ts'));
 setUpPlayer();
 
 test('a verdict links to an optional choice without naming its fix', async () => {

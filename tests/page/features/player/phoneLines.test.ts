@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { choosePhoneLines, type PhoneMoment } from '../../../src/features/player/dares/phoneLines.ts';
+import { choosePhoneLines, type PhoneMoment } from '#page/features/player/dares/phoneLines.ts';
 
 const ATTEMPT: PhoneMoment = {
   isSolved: false,

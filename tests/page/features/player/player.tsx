@@ -2,21 +2,18 @@ import { act, cleanup, render, screen, waitFor, within } from '@testing-library/
 import userEvent from '@testing-library/user-event';
 import { useMemo } from 'react';
 import { afterEach, beforeEach, expect, vi } from 'vitest';
-import { createLocalWorker } from '../../../src/analysis/localWorker.ts';
-import { useRoute } from '../../../src/app/useRoute.ts';
-import { Player, type PlayerProps } from '../../../src/features/player/Player.tsx';
-import PlayerPage from '../../../src/features/player/PlayerPage.tsx';
-import { setJoining } from '../../../src/features/presenter/projectorStore.ts';
-import {
-  createAnalysisWebWorker,
-  setAnalysisWorkerFactory,
-} from '../../../src/features/session/analysis/analysisClient.ts';
-import type { Session } from '../../../src/playback/session.ts';
-import { tabRuns } from '../../../src/state/playgroundTabs.ts';
-import buttonStyles from '../../../src/ui/Button.module.css';
-import { getWorld } from '../../../src/worlds/registry/worlds.ts';
-import { mockElementSize } from '../../support/elementSize.ts';
-import { useInlineStoryWorker } from '../../support/storyWorker.ts';
+import { useRoute } from '#page/app/useRoute.ts';
+import { Player, type PlayerProps } from '#page/features/player/Player.tsx';
+import PlayerPage from '#page/features/player/PlayerPage.tsx';
+import { setJoining } from '#page/features/presenter/projectorStore.ts';
+import { createAnalysisWebWorker, setAnalysisWorkerFactory } from '#page/features/session/analysis/analysisClient.ts';
+import { tabRuns } from '#page/state/playgroundTabs.ts';
+import buttonStyles from '#page/ui/Button.module.css';
+import { createLocalWorker } from '#runs/analysis/localWorker.ts';
+import type { Session } from '#runs/playback/session.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { mockElementSize } from '../../../support/elementSize.ts';
+import { useInlineStoryWorker } from '../../../support/storyWorker.ts';
 
 let session: Session;
 

@@ -1,12 +1,12 @@
 import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { FileHost } from '../../../src/app/FileHost.tsx';
-import PlayerPage from '../../../src/features/player/PlayerPage.tsx';
-import type { Parameters } from '../../../src/simulation/kernel/types.ts';
-import { autoplayRequest } from '../../../src/state/autoplayRequest.ts';
-import { getLoadedWorld, loadCatalogue } from '../../../src/state/catalogues.ts';
-import { usePositionStore } from '../../../src/state/positionStore.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import { FileHost } from '#page/app/FileHost.tsx';
+import PlayerPage from '#page/features/player/PlayerPage.tsx';
+import { autoplayRequest } from '#page/state/autoplayRequest.ts';
+import { getLoadedWorld, loadCatalogue } from '#page/state/catalogues.ts';
+import { usePositionStore } from '#page/state/positionStore.ts';
 import { chooseFromMenu, openDetails, revealAction, toggleDetails } from './controls.ts';
 
 const open = (query: string) => render(<PlayerPage query={new URLSearchParams(query)} />);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { getPlayerParts } from '../../../src/features/player/playerParts.ts';
+import { getPlayerParts } from '#page/features/player/playerParts.ts';
 
 const FOUR_VIEWS = ['picture', 'messages', 'states', 'result'];
 const MODES = ['playground', 'scenario', 'comparison', 'text', 'goal', 'game', 'onCall'];

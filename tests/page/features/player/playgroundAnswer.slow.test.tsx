@@ -1,10 +1,10 @@
 import { act, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, expect, it } from 'vitest';
-import { askWhy } from '../../../src/features/session/askWhy.ts';
-import { openCard } from '../../../src/features/session/cards/openCard.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { closeCard, closeWhy, useSidePanel } from '../../../src/state/sidePanel/sidePanel.ts';
+import { askWhy } from '#page/features/session/askWhy.ts';
+import { openCard } from '#page/features/session/cards/openCard.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { closeCard, closeWhy, useSidePanel } from '#page/state/sidePanel/sidePanel.ts';
 import { mockStageSize } from '../stage/support.ts';
 import { finishSeek, getRun, getSession, open, setUpPlayer } from './player.tsx';
 

@@ -1,15 +1,15 @@
 import { act, screen } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { createLocalWorker } from '../../../src/analysis/localWorker.ts';
-import type { AnalysisRequest } from '../../../src/analysis/worker.ts';
-import { Caption } from '../../../src/features/player/caption/Caption.tsx';
-import { setAnalysisWorkerFactory } from '../../../src/features/session/analysis/analysisClient.ts';
-import { askWhy } from '../../../src/features/session/askWhy.ts';
-import { PLAYGROUND_RESTARTED } from '../../../src/playback/restart.ts';
-import type { Session } from '../../../src/playback/session.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { closeWhy } from '../../../src/state/sidePanel/sidePanel.ts';
-import { getWorld } from '../../../src/worlds/registry/worlds.ts';
+import { Caption } from '#page/features/player/caption/Caption.tsx';
+import { setAnalysisWorkerFactory } from '#page/features/session/analysis/analysisClient.ts';
+import { askWhy } from '#page/features/session/askWhy.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { closeWhy } from '#page/state/sidePanel/sidePanel.ts';
+import { createLocalWorker } from '#runs/analysis/localWorker.ts';
+import type { AnalysisRequest } from '#runs/analysis/worker.ts';
+import { PLAYGROUND_RESTARTED } from '#runs/playback/restart.ts';
+import type { Session } from '#runs/playback/session.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { createTestSession, renderWithSession } from '../session/testSession.tsx';
 
 const SECOND_MS = 1_000;

@@ -1,10 +1,10 @@
 import { act, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { isTooLongForLink } from '../../../src/state/links.ts';
-import { openPlaygroundTab } from '../../../src/state/playgroundTabs.ts';
-import { PLAYGROUNDS } from '../../../src/worlds/registry/playgrounds.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { isTooLongForLink } from '#page/state/links.ts';
+import { openPlaygroundTab } from '#page/state/playgroundTabs.ts';
+import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
 import { preset } from '../session/testSession.tsx';
 import { emulatePhone, finishSeek, follow, getRun, getSession, go, open, reload, setUpPlayer } from './player.tsx';
 

@@ -1,13 +1,13 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { resolveAlias } from '../../../src/app/routeAliases.ts';
-import { performStageAction } from '../../../src/features/session/actions.ts';
-import { openCard } from '../../../src/features/session/cards/openCard.ts';
-import { findStepInView } from '../../../src/features/session/steps/stepActions.ts';
-import { takeStep } from '../../../src/features/session/steps/stepping.ts';
-import { closeCard, useSidePanel } from '../../../src/state/sidePanel/sidePanel.ts';
-import { getPlayground, worldModules } from '../../../src/state/worldModules.ts';
-import { PLAYGROUNDS } from '../../../src/worlds/registry/playgrounds.ts';
+import { resolveAlias } from '#page/app/routeAliases.ts';
+import { performStageAction } from '#page/features/session/actions.ts';
+import { openCard } from '#page/features/session/cards/openCard.ts';
+import { findStepInView } from '#page/features/session/steps/stepActions.ts';
+import { takeStep } from '#page/features/session/steps/stepping.ts';
+import { closeCard, useSidePanel } from '#page/state/sidePanel/sidePanel.ts';
+import { getPlayground, worldModules } from '#page/state/worldModules.ts';
+import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
 import { emulatePhone, finishSeek, getRun, getSession, open, setUpPlayer } from './player.tsx';
 
 beforeAll(() => Promise.all([...worldModules.values()].map((module) => module.load())));

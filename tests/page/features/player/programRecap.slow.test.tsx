@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import { createBrowserStore } from '../../../src/features/programs/browserStore.ts';
-import { readOwnFaults } from '../../../src/features/programs/ownFaults.ts';
-import { programModules } from '../../../src/features/programs/programModules.ts';
-import { getHarm } from '../../../src/features/programs/programStore.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
+import { createBrowserStore } from '#page/features/programs/browserStore.ts';
+import { readOwnFaults } from '#page/features/programs/ownFaults.ts';
+import { programModules } from '#page/features/programs/programModules.ts';
+import { getHarm } from '#page/features/programs/programStore.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
 import { open, panel, press, setUpPlayer } from './player.tsx';
 
 const program = await programModules.get('worker')!.load();

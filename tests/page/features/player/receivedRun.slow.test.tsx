@@ -1,7 +1,7 @@
 import { act, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
 import { betAndRun, emulatePhone, finishSeek, getRun, open, press, reload, setUpPlayer } from './player.tsx';
 
 /* In a run with someone else's actions, the link to its story takes the dare's place. */

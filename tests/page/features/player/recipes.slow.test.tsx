@@ -1,8 +1,8 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { verdicts } from '../../../src/worlds/leader-election/teaching/verdicts.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { verdicts } from '#worlds/leader-election/teaching/verdicts.ts';
 import { preset } from '../session/testSession.tsx';
 import { getPrimary, open, panel, press, pressPrimary, reload, setUpPlayer } from './player.tsx';
 

@@ -1,11 +1,11 @@
 import { act, cleanup, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { openPlaygroundTab } from '../../../src/state/playgroundTabs.ts';
-import { sendToPanel } from '../../../src/state/sidePanel/sidePanel.ts';
-import { getSolvedDares, saveSolvedDare } from '../../../src/state/solvedDares.ts';
-import { counter } from '../../../src/worlds/shared-state/picture/setups/counter.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { openPlaygroundTab } from '#page/state/playgroundTabs.ts';
+import { sendToPanel } from '#page/state/sidePanel/sidePanel.ts';
+import { getSolvedDares, saveSolvedDare } from '#page/state/solvedDares.ts';
+import { counter } from '#worlds/shared-state/picture/setups/counter.ts';
 import { toggleDetails } from './controls.ts';
 import { emulatePhone, finishSeek, follow, getRun, go, open, playOn, reload, setUpPlayer } from './player.tsx';
 

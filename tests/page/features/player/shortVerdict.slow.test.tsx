@@ -1,7 +1,7 @@
 import { waitFor } from '@testing-library/react';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { doEachJobOnce } from '../../../src/worlds/replicated-queue/teaching/choices.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { doEachJobOnce } from '#worlds/raft/teaching/choices.ts';
 import { preset } from '../session/testSession.tsx';
 import {
   betAndRun,
@@ -23,7 +23,7 @@ beforeAll(() =>
     loadCatalogue('replicated-queue'),
     loadCatalogue('work-queue'),
     loadCatalogue('streams'),
-    import('../../../src/features/player/lessonComponents.ts'),
+    import('#page/features/player/lessonComponents.ts'),
   ]),
 );
 setUpPlayer();

@@ -1,9 +1,9 @@
 import { act, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { closeWhy, useSidePanel } from '../../../src/state/sidePanel/sidePanel.ts';
-import { doEachJobOnce } from '../../../src/worlds/replicated-queue/teaching/choices.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { closeWhy, useSidePanel } from '#page/state/sidePanel/sidePanel.ts';
+import { doEachJobOnce } from '#worlds/raft/teaching/choices.ts';
 import { preset } from '../session/testSession.tsx';
 import { openDetails, toggleDetails } from './controls.ts';
 import {
@@ -25,7 +25,7 @@ import {
 } from './player.tsx';
 
 beforeAll(() => Promise.all(['work-queue', 'replicated-queue', 'leader-election'].map(loadCatalogue)));
-beforeAll(() => import('../../../src/features/player/lessonComponents.ts'));
+beforeAll(() => import('#page/features/player/lessonComponents.ts'));
 setUpPlayer();
 
 const findReadout = () => screen.findByRole('region', { name: 'How it is doing' });

@@ -1,15 +1,15 @@
 import { screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { isPlayed } from '../../../src/curriculum/step.ts';
-import { findAwaitedAction } from '../../../src/features/session/actions.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { hasBegun } from '../../../src/state/runProgress.ts';
-import { getPreset } from '../../curriculum/support/library.ts';
-import { workshops } from '../../curriculum/support/workshops.ts';
+import { isPlayed } from '#engine/curriculum/step.ts';
+import { findAwaitedAction } from '#page/features/session/actions.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { hasBegun } from '#page/state/runProgress.ts';
+import { getPreset } from '../../../engine/curriculum/support/library.ts';
+import { workshops } from '../../../engine/curriculum/support/workshops.ts';
 import { finishSeek, getAnswer, getPrimary, getRun, open, panel, playOn, press, setUpPlayer } from './player.tsx';
 
-beforeAll(() => import('../../../src/features/player/lessonComponents.ts'));
+beforeAll(() => import('#page/features/player/lessonComponents.ts'));
 setUpPlayer();
 afterEach(() => document.documentElement.removeAttribute('data-theme'));
 

@@ -1,18 +1,18 @@
 import { act, renderHook, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { getLessonPath } from '../../../src/curriculum/lessonPath.ts';
-import { getStepIds } from '../../../src/curriculum/step.ts';
-import { differsFromStep } from '../../../src/features/lessons/stepVersion.ts';
-import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { getLoadedPreset, loadCatalogue } from '../../../src/state/catalogues.ts';
-import { parseLessonQuery } from '../../../src/state/lessonQuery.ts';
-import { createLink } from '../../../src/state/links.ts';
-import { useWorkshopPlaces } from '../../../src/state/workshopProgress.ts';
-import { lessons } from '../../../src/worlds/registry/lessons.ts';
-import { getLoaders } from '../../../src/worlds/registry/loaders.ts';
-import { workshops } from '../../../src/worlds/registry/workshops/workshops.prepared.ts';
-import { afterFailure } from '../../../src/worlds/work-queue/teaching/exercises/afterFailure/index.ts';
+import { getLessonPath } from '#engine/curriculum/lessonPath.ts';
+import { getStepIds } from '#engine/curriculum/step.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { differsFromStep } from '#page/features/lessons/stepVersion.ts';
+import { getLoadedPreset, loadCatalogue } from '#page/state/catalogues.ts';
+import { parseLessonQuery } from '#page/state/lessonQuery.ts';
+import { createLink } from '#page/state/links.ts';
+import { useWorkshopPlaces } from '#page/state/workshopProgress.ts';
+import { lessons } from '#worlds/registry/lessons.ts';
+import { getLoaders } from '#worlds/registry/loaders.ts';
+import { workshops } from '#worlds/registry/workshops/workshops.prepared.ts';
+import { afterFailure } from '#worlds/work-queue/teaching/exercises/afterFailure/index.ts';
 import {
   finishSeek,
   getPanel,
@@ -30,8 +30,8 @@ beforeAll(() =>
   Promise.all([
     loadCatalogue('work-queue'),
     loadCatalogue('streams'),
-    import('../../../src/features/player/lessonComponents.ts'),
-    import('../../../src/features/exercises/exerciseComponents.ts'),
+    import('#page/features/player/lessonComponents.ts'),
+    import('#page/features/exercises/exerciseComponents.ts'),
   ]),
 );
 setUpPlayer();

@@ -1,10 +1,10 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { createLocalWorker } from '../../../src/analysis/localWorker.ts';
-import { setAnalysisWorkerFactory } from '../../../src/features/session/analysis/analysisClient.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { getWorld } from '../../../src/worlds/registry/worlds.ts';
+import { setAnalysisWorkerFactory } from '#page/features/session/analysis/analysisClient.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { createLocalWorker } from '#runs/analysis/localWorker.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import {
   betAndRun,
   expectPrimary,
@@ -22,7 +22,7 @@ import {
   stubStageSize,
 } from './player.tsx';
 
-beforeAll(() => Promise.all([loadCatalogue('work-queue'), import('../../../src/features/player/lessonComponents.ts')]));
+beforeAll(() => Promise.all([loadCatalogue('work-queue'), import('#page/features/player/lessonComponents.ts')]));
 setUpPlayer();
 
 describe('a lesson step', () => {

@@ -1,9 +1,9 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { beforeAll, expect, it } from 'vitest';
-import { askAboutScore } from '../../../src/features/player/readout/askAboutScore.ts';
-import { openCard } from '../../../src/features/session/cards/openCard.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { useSidePanel } from '../../../src/state/sidePanel/sidePanel.ts';
+import { askAboutScore } from '#page/features/player/readout/askAboutScore.ts';
+import { openCard } from '#page/features/session/cards/openCard.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { useSidePanel } from '#page/state/sidePanel/sidePanel.ts';
 import { finishSeek, getRun, getSession, open, setUpPlayer } from './player.tsx';
 
 beforeAll(() => loadCatalogue('distribution'));

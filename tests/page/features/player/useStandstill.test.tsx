@@ -1,8 +1,8 @@
 import { act, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { useStandstill } from '../../../src/features/player/lesson/useStandstill.ts';
-import { ensurePlaying } from '../../../src/features/session/actions.ts';
-import { stopTheCluster } from '../../../src/worlds/replicated-queue/teaching/goals.ts';
+import { useStandstill } from '#page/features/player/lesson/useStandstill.ts';
+import { ensurePlaying } from '#page/features/session/actions.ts';
+import { stopTheCluster } from '#worlds/raft/teaching/goals.ts';
 import { createTestSession, renderWithSession } from '../session/testSession.tsx';
 
 const goal = { ...stopTheCluster, playsForMs: 80 };

@@ -1,9 +1,9 @@
 import { act, render, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import PlayerPage from '../../../src/features/player/PlayerPage.tsx';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { mockElementSize } from '../../support/elementSize.ts';
+import PlayerPage from '#page/features/player/PlayerPage.tsx';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { mockElementSize } from '../../../support/elementSize.ts';
 import { createTestSession, preset } from '../session/testSession.tsx';
 import { chooseFromMenu } from './controls.ts';
 

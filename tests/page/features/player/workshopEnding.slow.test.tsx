@@ -2,17 +2,17 @@ import { readFileSync } from 'node:fs';
 import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { extractWorkFile } from '../../../src/features/work/workPage.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { lessons } from '../../../src/worlds/registry/lessons.ts';
-import { workerProgram } from '../../../src/worlds/work-queue/teaching/program/program.ts';
+import { extractWorkFile } from '#page/features/work/workPage.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { lessons } from '#worlds/registry/lessons.ts';
+import { workerProgram } from '#worlds/work-queue/teaching/program/program.ts';
 import { emulatePhone, getPanel, getPrimary, open, panel, setUpPlayer } from './player.tsx';
 
 beforeAll(() =>
   Promise.all([
     ...lessons.map(({ world }) => loadCatalogue(world)),
-    import('../../../src/features/player/lessonComponents.ts'),
-    import('../../../src/features/presenter/projectorComponents.ts'),
+    import('#page/features/player/lessonComponents.ts'),
+    import('#page/features/presenter/projectorComponents.ts'),
   ]),
 );
 setUpPlayer();

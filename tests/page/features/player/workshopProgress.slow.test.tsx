@@ -1,19 +1,19 @@
 import { act, cleanup, renderHook, screen } from '@testing-library/react';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { editRule, replaceRule } from '../../../src/features/exercises/savedRule.ts';
-import { saveChallengeSetting } from '../../../src/features/lessons/challengeSettings.ts';
-import { createBrowserStore } from '../../../src/features/programs/browserStore.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { useWorkshopPlaces } from '../../../src/state/workshopProgress.ts';
-import { findProgram } from '../../../src/worlds/registry/programs.ts';
-import { workshops } from '../../../src/worlds/registry/workshops/workshops.prepared.ts';
-import { challenge } from '../../../src/worlds/work-queue/teaching/challenge.ts';
-import { afterFailure } from '../../../src/worlds/work-queue/teaching/exercises/afterFailure/index.ts';
+import { editRule, replaceRule } from '#page/features/exercises/savedRule.ts';
+import { saveChallengeSetting } from '#page/features/lessons/challengeSettings.ts';
+import { createBrowserStore } from '#page/features/programs/browserStore.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { useWorkshopPlaces } from '#page/state/workshopProgress.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
+import { workshops } from '#worlds/registry/workshops/workshops.prepared.ts';
+import { challenge } from '#worlds/work-queue/teaching/challenge.ts';
+import { afterFailure } from '#worlds/work-queue/teaching/exercises/afterFailure/index.ts';
 import { open, setUpPlayer } from './player.tsx';
 
 /* Build, scenarios and custom lessons share their saved work with the workshops, but not their progress. */
 
-beforeAll(() => Promise.all([loadCatalogue('work-queue'), import('../../../src/features/player/lessonComponents.ts')]));
+beforeAll(() => Promise.all([loadCatalogue('work-queue'), import('#page/features/player/lessonComponents.ts')]));
 setUpPlayer();
 
 const readPlaces = () => renderHook(() => useWorkshopPlaces(workshops)).result.current;

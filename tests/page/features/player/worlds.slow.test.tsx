@@ -1,13 +1,13 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import PlayerPage from '../../../src/features/player/PlayerPage.tsx';
-import type { Catalogue } from '../../../src/simulation/scenarios/catalogue.ts';
-import { writeLink } from '../../../src/simulation/scenarios/link.ts';
-import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { world as leaderElection } from '../../../src/worlds/leader-election/world.ts';
-import { fakeCatalogue, plainInput } from '../../support/fakeWorld.ts';
+import type { Catalogue } from '#engine/simulation/scenarios/catalogue.ts';
+import { writeLink } from '#engine/simulation/scenarios/link.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import PlayerPage from '#page/features/player/PlayerPage.tsx';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { world as leaderElection } from '#worlds/leader-election/world.ts';
+import { fakeCatalogue, plainInput } from '../../../support/fakeWorld.ts';
 import { openDetails } from './controls.ts';
 
 /**
@@ -15,14 +15,14 @@ import { openDetails } from './controls.ts';
  */
 const belfry = vi.hoisted(() => ({ answers: [] as (() => Promise<Catalogue>)[] }));
 
-vi.mock('../../../src/worlds/registry/worldIndex.prepared.ts', async (original) => {
-  const actual = await original<typeof import('../../../src/worlds/registry/worldIndex.prepared.ts')>();
+vi.mock('#worlds/registry/worldIndex.prepared.ts', async (original) => {
+  const actual = await original<typeof import('#worlds/registry/worldIndex.prepared.ts')>();
   const known = actual.worldIndex as (typeof actual.worldIndex)[number][];
   known.push({ world: 'belfry', title: 'Belfry', presets: ['evening', 'morning'] });
   return actual;
 });
-vi.mock('../../../src/worlds/registry/loaders.ts', async (original) => {
-  const actual = await original<typeof import('../../../src/worlds/registry/loaders.ts')>();
+vi.mock('#worlds/registry/loaders.ts', async (original) => {
+  const actual = await original<typeof import('#worlds/registry/loaders.ts')>();
   const load = () => belfry.answers.shift()?.() ?? Promise.resolve(fakeCatalogue);
   Object.assign(actual.worldLoaders, {
     belfry: {

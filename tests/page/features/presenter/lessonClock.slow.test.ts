@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { moveClock, NO_CLOCK, startClock } from '../../../src/features/presenter/lessonClock.ts';
+import { moveClock, NO_CLOCK, startClock } from '#page/features/presenter/lessonClock.ts';
 
 const waiting = moveClock(NO_CLOCK, '05-streams', 'log', 1_000);
 

@@ -1,8 +1,8 @@
 import { act, waitFor } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { connectToTab, hostNotes } from '../../../src/features/presenter/notesChannel.ts';
-import type { NotesUpdate } from '../../../src/features/presenter/notesProtocol.ts';
-import { getTabId, renewTabId } from '../../../src/features/presenter/projectorStore.ts';
+import { connectToTab, hostNotes } from '#page/features/presenter/notesChannel.ts';
+import type { NotesUpdate } from '#page/features/presenter/notesProtocol.ts';
+import { getTabId, renewTabId } from '#page/features/presenter/projectorStore.ts';
 import { createTestSession } from '../session/testSession.tsx';
 
 it('notes whose projected tab has closed follow a new tab, until the original returns', async () => {

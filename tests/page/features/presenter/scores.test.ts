@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { countBets, isPossibleScore } from '../../../src/features/presenter/scores.ts';
-import { parseUpdateWith } from '../../support/participantUpdates.ts';
+import { countBets, isPossibleScore } from '#page/features/presenter/scores.ts';
+import { parseUpdateWith } from '../../../support/participantUpdates.ts';
 
 const SCORE = { exercise: 'after-failure', kept: 2, checks: 3, link: '#/play?s=naive' };
 

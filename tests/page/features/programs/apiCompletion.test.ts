@@ -2,7 +2,7 @@ import { CompletionContext } from '@codemirror/autocomplete';
 import { javascript } from '@codemirror/lang-javascript';
 import { EditorState } from '@codemirror/state';
 import { expect, test } from 'vitest';
-import { completeApi } from '../../../src/features/exercises/assistance/apiCompletion.ts';
+import { completeApi } from '#page/features/exercises/assistance/apiCompletion.ts';
 
 const complete = completeApi(
   ['queue.release(job)', 'sleep(ms)', 'job.id', 'error.name'].map((signature) => ({ signature, sentence: '' })),

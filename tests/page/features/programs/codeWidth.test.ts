@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { getCodeWidth } from '../../../src/features/programs/codeWidth.ts';
+import { getCodeWidth } from '#page/features/programs/codeWidth.ts';
 
 test.for([
   { name: 'a wide window gives the rest to the picture', windowRem: 120, chosenRem: undefined, codeRem: 44 },

@@ -2,11 +2,11 @@ import { render, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { expect, test } from 'vitest';
 import { createStore } from 'zustand';
-import { FileHint } from '../../../src/features/programs/Hint.tsx';
-import { programModules } from '../../../src/features/programs/programModules.ts';
-import type { ProgramStore } from '../../../src/features/programs/programStore.ts';
-import { RuleWarnings } from '../../../src/features/programs/RuleWarnings.tsx';
-import { Task } from '../../../src/features/programs/Task.tsx';
+import { FileHint } from '#page/features/programs/Hint.tsx';
+import { programModules } from '#page/features/programs/programModules.ts';
+import type { ProgramStore } from '#page/features/programs/programStore.ts';
+import { RuleWarnings } from '#page/features/programs/RuleWarnings.tsx';
+import { Task } from '#page/features/programs/Task.tsx';
 
 const level = { id: 'first', brief: 'Its brief.', goal: 'Its goal.', idea: '', hint: 'Its hint.', teaches: ['taught'] };
 const program = { ...(await programModules.get('worker')!.load()), levels: [level] };

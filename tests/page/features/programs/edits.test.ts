@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { findEdit, getDiff, getExcerpt, listEdits } from '../../../src/features/programs/edits.ts';
-import { programs } from '../../../src/worlds/registry/programs.ts';
+import { findEdit, getDiff, getExcerpt, listEdits } from '#page/features/programs/edits.ts';
+import { programs } from '#worlds/registry/programs.ts';
 
 const SIGNS = { added: '+', removed: '-', context: '=', gap: '…' };
 

@@ -1,8 +1,8 @@
 import { render, screen } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
-import { ProgramRun } from '../../../src/features/programs/ProgramRun.tsx';
-import { createStarterStore } from '../../../src/features/programs/starterStore.ts';
-import { programs } from '../../../src/worlds/registry/programs.ts';
+import { ProgramRun } from '#page/features/programs/ProgramRun.tsx';
+import { createStarterStore } from '#page/features/programs/starterStore.ts';
+import { programs } from '#worlds/registry/programs.ts';
 
 test('the stage has a placeholder until the first run arrives', () => {
   const program = programs[0]!;

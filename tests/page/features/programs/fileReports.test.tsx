@@ -1,22 +1,22 @@
 import { act, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { createConnectedStore } from '../../../src/features/programs/connectedStore.ts';
-import { FileHeading, FileProblem } from '../../../src/features/programs/FileStatus.tsx';
-import { WriteCSharpDialog } from '../../../src/features/programs/RunCSharp.tsx';
-import { createServedStore } from '../../../src/features/programs/servedStore.ts';
+import { packageFile } from '#common/package/packageFile.prepared.ts';
+import { createConnectedStore } from '#page/features/programs/connectedStore.ts';
+import { FileHeading, FileProblem } from '#page/features/programs/FileStatus.tsx';
+import { WriteCSharpDialog } from '#page/features/programs/RunCSharp.tsx';
+import { createServedStore } from '#page/features/programs/servedStore.ts';
 import {
   startWorkshopRelay,
   useIsWorkshopConnected,
   useRequiredPackage,
-} from '../../../src/features/programs/workshopRelay.ts';
-import { packageFile } from '../../../src/package/packageFile.prepared.ts';
-import { readFileReport } from '../../../src/state/fileReports.ts';
-import { disconnectFileTab, fileTabStore, openFileTab, requestPlan, requestRun } from '../../../src/state/fileTab.ts';
-import { readDraft, readPassedLevels } from '../../../src/state/programProgress.ts';
-import { toSubmittedProgram } from '../../../src/state/programSubmission.ts';
-import { programList } from '../../../src/worlds/registry/workshops/programList.prepared.ts';
-import { workerProgram } from '../../../src/worlds/work-queue/teaching/program/program.ts';
-import { createPlan } from '../../support/faultPlans.ts';
+} from '#page/features/programs/workshopRelay.ts';
+import { readFileReport } from '#page/state/fileReports.ts';
+import { disconnectFileTab, fileTabStore, openFileTab, requestPlan, requestRun } from '#page/state/fileTab.ts';
+import { readDraft, readPassedLevels } from '#page/state/programProgress.ts';
+import { toSubmittedProgram } from '#page/state/programSubmission.ts';
+import { programList } from '#worlds/registry/workshops/programList.prepared.ts';
+import { workerProgram } from '#worlds/work-queue/teaching/program/program.ts';
+import { createPlan } from '../../../support/faultPlans.ts';
 
 const REPORT = {
   program: 'worker',

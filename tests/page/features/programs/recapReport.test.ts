@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { toMarkdown } from '../../../src/features/lessons/takeaways/markdown.ts';
-import { type DraftGrade, UNGRADED } from '../../../src/features/programs/recap/gradeDraft.ts';
-import { createReport, type ProgramReport } from '../../../src/features/programs/recap/report.ts';
-import { createReportSection } from '../../../src/features/programs/recap/reportSections.ts';
-import { getCountedLevels } from '../../../src/state/fileReports.ts';
-import { workerProgram as program } from '../../../src/worlds/work-queue/teaching/program/program.ts';
+import { toMarkdown } from '#page/features/lessons/takeaways/markdown.ts';
+import { type DraftGrade, UNGRADED } from '#page/features/programs/recap/gradeDraft.ts';
+import { createReport, type ProgramReport } from '#page/features/programs/recap/report.ts';
+import { createReportSection } from '#page/features/programs/recap/reportSections.ts';
+import { getCountedLevels } from '#page/state/fileReports.ts';
+import { workerProgram as program } from '#worlds/work-queue/teaching/program/program.ts';
 
 const { levels, starter } = program;
 const poison = levels[1]!;

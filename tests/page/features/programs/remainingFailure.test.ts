@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { findRemainingFailure } from '../../../src/features/programs/remainingFailure.ts';
-import type { LevelResults } from '../../../src/grader/programs/servedFile.ts';
-import { programs } from '../../../src/worlds/registry/programs.ts';
+import { findRemainingFailure } from '#page/features/programs/remainingFailure.ts';
+import type { LevelResults } from '#runs/grader/programs/servedFile.ts';
+import { programs } from '#worlds/registry/programs.ts';
 
 const program = programs.find(({ id }) => id === 'worker')!;
 const planned = program.levels.slice(0, 3);

@@ -1,11 +1,11 @@
 import { render } from '@testing-library/react';
 import { afterEach, expect, test, vi } from 'vitest';
-import { createBrowserStore } from '../../../src/features/programs/browserStore.ts';
-import { RoomBar } from '../../../src/features/programs/RoomBar.tsx';
-import { saveFileReport } from '../../../src/state/fileReports.ts';
-import { disconnectFileTab, fileTabStore } from '../../../src/state/fileTab.ts';
-import { LiveSessionContext, type ParticipantSession } from '../../../src/state/liveSession.ts';
-import { workerProgram } from '../../../src/worlds/work-queue/teaching/program/program.ts';
+import { createBrowserStore } from '#page/features/programs/browserStore.ts';
+import { RoomBar } from '#page/features/programs/RoomBar.tsx';
+import { saveFileReport } from '#page/state/fileReports.ts';
+import { disconnectFileTab, fileTabStore } from '#page/state/fileTab.ts';
+import { LiveSessionContext, type ParticipantSession } from '#page/state/liveSession.ts';
+import { workerProgram } from '#worlds/work-queue/teaching/program/program.ts';
 
 const FILE = '// file';
 const DRAFT = '// draft';

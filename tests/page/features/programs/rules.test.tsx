@@ -1,7 +1,7 @@
 import { render, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { RulesSoFar } from '../../../src/features/programs/Rules.tsx';
-import type { Program } from '../../../src/worlds/shared/programs/program.ts';
+import { RulesSoFar } from '#page/features/programs/Rules.tsx';
+import type { Program } from '#worlds/common/programs/program.ts';
 
 const createRule = (name: string, text: string) => ({ name, text, section: '§1' });
 const program = {

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { act, render, screen } from '@testing-library/react';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { type BrowserStore, createBrowserStore } from '../../../src/features/programs/browserStore.ts';
-import { Evidence } from '../../../src/features/programs/Evidence.tsx';
-import { ProgramTools } from '../../../src/features/programs/ProgramTools.tsx';
-import { programModules } from '../../../src/features/programs/programModules.ts';
-import { getVerdict } from '../../../src/features/programs/verdict.ts';
-import { SessionContext } from '../../../src/features/session/useSession.ts';
-import { msToMicros } from '../../../src/simulation/kernel/time.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { type BrowserStore, createBrowserStore } from '#page/features/programs/browserStore.ts';
+import { Evidence } from '#page/features/programs/Evidence.tsx';
+import { ProgramTools } from '#page/features/programs/ProgramTools.tsx';
+import { programModules } from '#page/features/programs/programModules.ts';
+import { getVerdict } from '#page/features/programs/verdict.ts';
+import { SessionContext } from '#page/features/session/useSession.ts';
 
 const raft = await programModules.get('raft')!.load();
 const level = raft.levels[0]!;

@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { type BrowserStore, createBrowserStore } from '../../../src/features/programs/browserStore.ts';
-import { Evidence } from '../../../src/features/programs/Evidence.tsx';
-import { programModules } from '../../../src/features/programs/programModules.ts';
-import { ShareButton } from '../../../src/features/programs/ShareButton.tsx';
-import { SessionContext } from '../../../src/features/session/useSession.ts';
-import { getLoadedWorld } from '../../../src/state/catalogues.ts';
-import { type OpenedProgramLink, readProgramLink } from '../../../src/state/programLink.ts';
-import { splitFragment } from '../../../src/state/route.ts';
-import type { Program } from '../../../src/worlds/shared/programs/program.ts';
+import { type BrowserStore, createBrowserStore } from '#page/features/programs/browserStore.ts';
+import { Evidence } from '#page/features/programs/Evidence.tsx';
+import { programModules } from '#page/features/programs/programModules.ts';
+import { ShareButton } from '#page/features/programs/ShareButton.tsx';
+import { SessionContext } from '#page/features/session/useSession.ts';
+import { getLoadedWorld } from '#page/state/catalogues.ts';
+import { type OpenedProgramLink, readProgramLink } from '#page/state/programLink.ts';
+import { splitFragment } from '#page/state/route.ts';
+import type { Program } from '#worlds/common/programs/program.ts';
 
 beforeEach(() => {
   localStorage.clear();

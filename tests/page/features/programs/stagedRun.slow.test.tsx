@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { getCSharpGuide } from '../../../src/cli/build/csharpGuide.ts';
-import { createBrowserStore } from '../../../src/features/programs/browserStore.ts';
-import { areRulesHidden } from '../../../src/features/programs/opening.ts';
-import { programModules } from '../../../src/features/programs/programModules.ts';
-import { findLevel, getHarm, getShownHarm } from '../../../src/features/programs/programStore.ts';
-import { createServedStore } from '../../../src/features/programs/servedStore.ts';
-import { RUN_PATH, type ServedFile } from '../../../src/grader/programs/servedFile.ts';
-import { edit } from '../../../src/worlds/shared/programs/edits.ts';
-import { type Level, listEarlierLevels, type Program } from '../../../src/worlds/shared/programs/program.ts';
+import { getCSharpGuide } from '#cli/build/csharpGuide.ts';
+import { createBrowserStore } from '#page/features/programs/browserStore.ts';
+import { areRulesHidden } from '#page/features/programs/opening.ts';
+import { programModules } from '#page/features/programs/programModules.ts';
+import { findLevel, getHarm, getShownHarm } from '#page/features/programs/programStore.ts';
+import { createServedStore } from '#page/features/programs/servedStore.ts';
+import { RUN_PATH, type ServedFile } from '#runs/grader/programs/servedFile.ts';
+import { edit } from '#worlds/common/programs/edits.ts';
+import { type Level, listEarlierLevels, type Program } from '#worlds/common/programs/program.ts';
 
 const raft = await programModules.get('raft')!.load();
 const restart = findLevel(raft, 'restart')!;

@@ -1,7 +1,7 @@
 import { render } from '@testing-library/react';
 import { afterEach, expect, test } from 'vitest';
-import { StarterNote } from '../../../src/features/programs/StarterNote.tsx';
-import { addPassedLevels } from '../../../src/state/programProgress.ts';
+import { StarterNote } from '#page/features/programs/StarterNote.tsx';
+import { addPassedLevels } from '#page/state/programProgress.ts';
 
 afterEach(() => {
   localStorage.clear();

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { programModules } from '../../../src/features/programs/programModules.ts';
-import { starterRecordings, toRecordedScenario } from '../../../src/features/programs/starterRecordings.ts';
-import { replayProgram } from '../../../src/grader/programs/levels.ts';
-import { msToMicros } from '../../../src/simulation/kernel/time.ts';
-import { starterSteps } from '../../support/starterSteps.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { programModules } from '#page/features/programs/programModules.ts';
+import { starterRecordings, toRecordedScenario } from '#page/features/programs/starterRecordings.ts';
+import { replayProgram } from '#runs/grader/programs/levels.ts';
+import { starterSteps } from '../../../support/starterSteps.ts';
 
 test('the stored recordings are those of the workshops’ starters', () => {
   expect(new Set(starterRecordings.keys())).toEqual(new Set(starterSteps.map(({ id }) => id)));

@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { addRun, createGrade } from '../../../src/cli/build/grade.ts';
-import { toRecordingLinks } from '../../../src/cli/build/workshopSummary.ts';
-import type { ShownProgram } from '../../../src/features/presenter/shownProgram.ts';
-import { programModules } from '../../../src/features/programs/programModules.ts';
-import { getHarm } from '../../../src/features/programs/programStore.ts';
-import { createSubmittedStore } from '../../../src/features/programs/submittedStore.ts';
-import { getLevelScenario, type ProgramRun, runProgram } from '../../../src/grader/programs/levels.ts';
-import { isCodeAllowed } from '../../../src/state/allowedCodeStore.ts';
-import { compile } from '../../programs/support.ts';
+import { addRun, createGrade } from '#cli/build/grade.ts';
+import { toRecordingLinks } from '#cli/build/workshopSummary.ts';
+import type { ShownProgram } from '#page/features/presenter/shownProgram.ts';
+import { programModules } from '#page/features/programs/programModules.ts';
+import { getHarm } from '#page/features/programs/programStore.ts';
+import { createSubmittedStore } from '#page/features/programs/submittedStore.ts';
+import { isCodeAllowed } from '#page/state/allowedCodeStore.ts';
+import { getLevelScenario, type ProgramRun, runProgram } from '#runs/grader/programs/levels.ts';
+import { compile } from '../../../programs/support.ts';
 
 const worker = await programModules.get('worker')!.load();
 const level = worker.levels[0]!;

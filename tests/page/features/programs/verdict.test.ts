@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import type { ProgramState } from '../../../src/features/programs/programStore.ts';
+import type { ProgramState } from '#page/features/programs/programStore.ts';
 import {
   describeVerdict,
   findPattern,
   getCheckStatus,
   getVerdict,
   passesAllLevels,
-} from '../../../src/features/programs/verdict.ts';
-import type { Program } from '../../../src/worlds/shared/programs/program.ts';
+} from '#page/features/programs/verdict.ts';
+import type { Program } from '#worlds/common/programs/program.ts';
 
 const program = { levels: [{ id: 'first', title: 'First', seedCount: 20 }, { id: 'second' }] } as unknown as Program;
 const passing = { scenario: { code: 'a' }, harms: [undefined, undefined, undefined], pattern: { name: 'Lease' } };

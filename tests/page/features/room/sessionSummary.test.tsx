@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { listPlayedRuns } from '../../../src/features/room/recordedRuns.ts';
-import { groupAnswersByQuestion, renderSessionSummary } from '../../../src/features/room/sessionSummary.ts';
-import { textFields } from '../../../src/worlds/registry/workshops/textFields.prepared.ts';
+import { listPlayedRuns } from '#page/features/room/recordedRuns.ts';
+import { groupAnswersByQuestion, renderSessionSummary } from '#page/features/room/sessionSummary.ts';
+import { textFields } from '#worlds/registry/workshops/textFields.prepared.ts';
 
 const UNSAFE_TEXT = '<img src=x onerror="alert(1)"> & "quotes"';
 const RUN = {

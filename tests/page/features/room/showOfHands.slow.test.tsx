@@ -1,9 +1,9 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { getPanelButton } from '../../../src/features/lessons/panelStore.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { doEachJobOnce } from '../../../src/worlds/replicated-queue/teaching/choices.ts';
+import { getPanelButton } from '#page/features/lessons/panelStore.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { doEachJobOnce } from '#worlds/raft/teaching/choices.ts';
 import {
   expectPrimary,
   follow,
@@ -22,8 +22,8 @@ beforeAll(() =>
   Promise.all([
     loadCatalogue('work-queue'),
     loadCatalogue('replicated-queue'),
-    import('../../../src/features/player/lessonComponents.ts'),
-    import('../../../src/features/presenter/projectorComponents.ts'),
+    import('#page/features/player/lessonComponents.ts'),
+    import('#page/features/presenter/projectorComponents.ts'),
   ]),
 );
 setUpPlayer();

@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { getAvailableActions } from '../../../src/features/details/Actions/availableActions.ts';
-import { performAtPlayhead, performKeyAction } from '../../../src/features/session/actions.ts';
-import { playToVerdict } from '../../../src/features/session/playToVerdict.ts';
-import { getNodeActions } from '../../../src/features/stage/menu/nodeActions.ts';
-import type { Session } from '../../../src/playback/session.ts';
-import type { Command, WorldView } from '../../../src/simulation/kernel/types.ts';
-import { cutOffCommand } from '../../../src/simulation/scenarios/cutOff.ts';
-import { readLink } from '../../../src/simulation/scenarios/link.ts';
-import { writeLink } from '../../../src/simulation/scenarios/linkPacking.ts';
-import { getSliderMax } from '../../../src/simulation/scenarios/parameters.ts';
-import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
-import { getStageActions } from '../../../src/simulation/scenarios/stageActions.ts';
-import type { Scenario, World } from '../../../src/simulation/scenarios/types.ts';
-import { getWorldModule } from '../../../src/state/worldModules.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
+import type { Command, WorldView } from '#engine/simulation/kernel/types.ts';
+import { cutOffCommand } from '#engine/simulation/scenarios/cutOff.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { writeLink } from '#engine/simulation/scenarios/linkPacking.ts';
+import { getSliderMax } from '#engine/simulation/scenarios/parameters.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import { getStageActions } from '#engine/simulation/scenarios/stageActions.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import { getAvailableActions } from '#page/features/details/Actions/availableActions.ts';
+import { performAtPlayhead, performKeyAction } from '#page/features/session/actions.ts';
+import { playToVerdict } from '#page/features/session/playToVerdict.ts';
+import { getNodeActions } from '#page/features/stage/menu/nodeActions.ts';
+import { getWorldModule } from '#page/state/worldModules.ts';
+import type { Session } from '#runs/playback/session.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { createTestSession } from './testSession.tsx';
 
 /** The commands of all stage actions: each button, each slider at both ends, and a partition of every size. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { describeBand } from '../../../src/features/session/bands.ts';
-import { world } from '../../../src/worlds/work-queue/world.ts';
+import { describeBand } from '#page/features/session/bands.ts';
+import { world } from '#worlds/work-queue/world.ts';
 
 test('an open band says up to when its duration is measured', () => {
   const band = {

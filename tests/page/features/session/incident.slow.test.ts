@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { findDifferingOutcome } from '../../../src/features/session/comparisonHeadline.ts';
-import { createSession } from '../../../src/playback/session.ts';
-import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { getWorld } from '../../../src/worlds/registry/worlds.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { findDifferingOutcome } from '#page/features/session/comparisonHeadline.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { createSession } from '#runs/playback/session.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import incident from './incident.json' with { type: 'json' };
 
 await loadCatalogue('work-queue');

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { WindowNarrator } from '../../../src/analysis/windowNarrator.ts';
-import { getBands } from '../../../src/features/session/bands.ts';
-import { formatMs } from '../../../src/format/duration.ts';
-import { getCaptionWindows } from '../../../src/narration/captionWindow.ts';
-import { toPlayground } from '../../../src/playback/playground.ts';
-import { getWorld } from '../../../src/worlds/registry/worlds.ts';
-import { formatOutcome } from '../../../src/worlds/shared/picture/outcome.ts';
-import { openLink } from '../../forks/support.ts';
-import { getPlaygroundPreset, openPlayground, PlaygroundDriver } from '../../support/playground/driver.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { getCaptionWindows } from '#engine/narration/captionWindow.ts';
+import { getBands } from '#page/features/session/bands.ts';
+import { WindowNarrator } from '#runs/analysis/windowNarrator.ts';
+import { toPlayground } from '#runs/playback/playground.ts';
+import { formatOutcome } from '#worlds/common/picture/outcome.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { openLink } from '../../../runs/forks/support.ts';
+import { getPlaygroundPreset, openPlayground, PlaygroundDriver } from '../../../support/playground/driver.ts';
 
 /** A scenario after *Keep playing*, without its faults. */
 function openHealthy(id: string): PlaygroundDriver {

@@ -1,14 +1,23 @@
 import { describe, expect, it } from 'vitest';
-import { readQuestion } from '../../../src/features/session/score/scoreQuestion.ts';
-import { createScoreReader } from '../../../src/features/session/score/scoreReading.ts';
-import { Counterfactual } from '../../../src/forks/counterfactual/counterfactual.ts';
-import type { PlaygroundRun } from '../../../src/forks/playgroundRun.ts';
-import { complete } from '../../../src/forks/task.ts';
-import { readMetrics } from '../../../src/playback/metricSamples.ts';
-import type { Session } from '../../../src/playback/session.ts';
-import type { Outcome } from '../../../src/worlds/shared/picture/outcome.ts';
-import { createFakeRun, type Formula, SECOND } from '../../support/playground/fakeRun.ts';
-import { BACKLOG, DONE, LATE, LOST, MOVED, SPLIT, type Values, WAIT } from '../../support/playground/sampleOutcomes.ts';
+import { readQuestion } from '#page/features/session/score/scoreQuestion.ts';
+import { createScoreReader } from '#page/features/session/score/scoreReading.ts';
+import { Counterfactual } from '#runs/forks/counterfactual/counterfactual.ts';
+import type { PlaygroundRun } from '#runs/forks/playgroundRun.ts';
+import { complete } from '#runs/forks/task.ts';
+import { readMetrics } from '#runs/playback/metricSamples.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
+import { createFakeRun, type Formula, SECOND } from '../../../support/playground/fakeRun.ts';
+import {
+  BACKLOG,
+  DONE,
+  LATE,
+  LOST,
+  MOVED,
+  SPLIT,
+  type Values,
+  WAIT,
+} from '../../../support/playground/sampleOutcomes.ts';
 
 /* Every run is paused at 70 s. */
 

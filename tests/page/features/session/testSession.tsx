@@ -1,10 +1,10 @@
 import { render } from '@testing-library/react';
 import type { ReactNode } from 'react';
-import { SessionContext } from '../../../src/features/session/useSession.ts';
-import { createSession, type Session } from '../../../src/playback/session.ts';
-import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { getWorld } from '../../../src/worlds/registry/worlds.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { SessionContext } from '#page/features/session/useSession.ts';
+import { createSession, type Session } from '#runs/playback/session.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 export function preset(id: string): Scenario {
   const found = catalogue.presets.find((candidate) => candidate.preset === id);

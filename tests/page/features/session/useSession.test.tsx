@@ -1,7 +1,7 @@
 import { act, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { SessionContext, useFrame, useSession } from '../../../src/features/session/useSession.ts';
-import type { Session } from '../../../src/playback/session.ts';
+import { SessionContext, useFrame, useSession } from '#page/features/session/useSession.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { createTestSession } from './testSession.tsx';
 
 function StateSubscriber() {

@@ -1,17 +1,13 @@
 import { beforeAll, expect, it } from 'vitest';
-import { REPLAY_TEXTS } from '../../../src/config-check/replayTexts.ts';
-import { getExampleScenario } from '../../../src/failures/exampleScenario.ts';
-import { createPolicyComparison } from '../../../src/features/game/round.ts';
-import { getScenarioAuthor } from '../../../src/features/share/scenarioAuthor.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { failureTextsByWorld } from '../../../src/worlds/registry/failureTexts.ts';
-import { catalogue, library } from '../../../src/worlds/registry/library.ts';
-import {
-  createCustomRuleScenario,
-  createRungScenario,
-  ladder,
-} from '../../../src/worlds/work-queue/teaching/ladder.ts';
-import { checkConfig, createInput } from '../../config-check/configs.ts';
+import { getExampleScenario } from '#engine/failures/exampleScenario.ts';
+import { createPolicyComparison } from '#page/features/game/round.ts';
+import { getScenarioAuthor } from '#page/features/share/scenarioAuthor.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { REPLAY_TEXTS } from '#tools/config-check/replayTexts.ts';
+import { failureTextsByWorld } from '#worlds/registry/failureTexts.ts';
+import { catalogue, library } from '#worlds/registry/library.ts';
+import { createCustomRuleScenario, createRungScenario, ladder } from '#worlds/work-queue/teaching/ladder.ts';
+import { checkConfig, createInput } from '../../../tools/config-check/configs.ts';
 import { preset } from '../session/testSession.tsx';
 
 beforeAll(() => Promise.all(catalogue.worlds.map(({ id }) => loadCatalogue(id))));

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { getClipStartMicros, getLeadInStartMicros, renderClipFrames } from '../../../src/features/share/clip/frames.ts';
-import { createSession } from '../../../src/playback/session.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
+import { getClipStartMicros, getLeadInStartMicros, renderClipFrames } from '#page/features/share/clip/frames.ts';
+import { createSession } from '#runs/playback/session.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
 const scenario = catalogue.presets.find(({ preset }) => preset === 'kill-the-leader-scripted')!;
 const world = catalogue.worlds.find(({ id }) => id === scenario.world)!;

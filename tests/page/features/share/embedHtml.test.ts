@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { embedHtml, findFrameBlockingHeader } from '../../../src/features/share/EmbedOption.tsx';
+import { embedHtml, findFrameBlockingHeader } from '#page/features/share/EmbedOption.tsx';
 
 test('escapes the title in the embed HTML', () => {
   const html = embedHtml('"><script>1 & 2</script>', 'https://example.org/#/play?s=naive&e=5');

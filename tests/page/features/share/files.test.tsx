@@ -4,12 +4,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { afterAll, expect, it } from 'vitest';
-import { readScenario } from '../../../src/cli/input.ts';
-import { openFile } from '../../../src/features/share/openFile.ts';
-import { isLog } from '../../../src/log-parser/file/isLog.ts';
-import { readLesson } from '../../../src/simulation/scenarios/customLesson.ts';
-import { readLink } from '../../../src/simulation/scenarios/link.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
+import { readScenario } from '#cli/input.ts';
+import { readLesson } from '#engine/simulation/scenarios/customLesson.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { openFile } from '#page/features/share/openFile.ts';
+import { isLog } from '#tools/log-parser/file/isLog.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
 /*
  * Scenario files in the encodings that editors and shells use. The page and the CLI must read them alike, or give the

@@ -1,12 +1,12 @@
 import { render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, test, vi } from 'vitest';
-import ShareDialog from '../../../src/features/share/ShareDialog.tsx';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { readDrafts } from '../../../src/state/drafts.ts';
-import { getHistoryEntryId } from '../../../src/state/historyEntries.ts';
-import { openLink } from '../../../src/state/openLink.ts';
-import { startUrlSync } from '../../../src/state/urlSync.ts';
-import { openSession } from '../../support/librarySession.ts';
+import ShareDialog from '#page/features/share/ShareDialog.tsx';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { readDrafts } from '#page/state/drafts.ts';
+import { getHistoryEntryId } from '#page/state/historyEntries.ts';
+import { openLink } from '#page/state/openLink.ts';
+import { startUrlSync } from '#page/state/urlSync.ts';
+import { openSession } from '../../../support/librarySession.ts';
 
 /** These compress well, so the link is short, but it unpacks to more than a link may. */
 const DRAGS = Array.from({ length: 1_200 }, (_, index) => ({

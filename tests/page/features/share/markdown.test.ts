@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { markdownPicture } from '../../../src/features/share/PictureOption.tsx';
+import { markdownPicture } from '#page/features/share/PictureOption.tsx';
 
 it.each([
   ['The naive distributor: 3 (of 4)', 'The naive distributor: 3 (of 4)'],

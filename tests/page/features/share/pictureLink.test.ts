@@ -1,7 +1,7 @@
 import { crc32, deflateSync } from 'node:zlib';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { embedLinkInPng, extractLinkFromPng } from '../../../src/features/share/pictureLink.ts';
+import { embedLinkInPng, extractLinkFromPng } from '#page/features/share/pictureLink.ts';
 
 const LINK = '#/play?s=naive&r=3&t=862.5&e=7';
 const FULL_URL = `https://example.org/lockstep/${LINK}`;

@@ -1,30 +1,30 @@
 import { Blob, File } from 'node:buffer';
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { listElections } from '../../../src/features/cards/election/readElection.ts';
-import { askAboutScore } from '../../../src/features/player/readout/askAboutScore.ts';
-import { askWhy } from '../../../src/features/session/askWhy.ts';
-import { openCard } from '../../../src/features/session/cards/openCard.ts';
-import { readQuestion } from '../../../src/features/session/score/scoreQuestion.ts';
-import { openFile } from '../../../src/features/share/openFile.ts';
-import type { CardSubject } from '../../../src/simulation/scenarios/cardSubject.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { tabRuns } from '../../../src/state/playgroundTabs.ts';
-import { saveFile } from '../../../src/state/saveFile.ts';
-import { closeWhy, useSidePanel } from '../../../src/state/sidePanel/sidePanel.ts';
-import { getPlayground } from '../../../src/state/worldModules.ts';
-import { reportPendingWork, type WorkKind } from '../../../src/utils/pendingWork.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { IS_FULL_SWEEP } from '../../support/fullSweep.ts';
-import { PlaygroundDriver, SETUP_IDS } from '../../support/playground/driver.ts';
-import { actAtRandom, createRandom } from '../../support/playground/randomAction.ts';
+import { reportPendingWork, type WorkKind } from '#common/utils/pendingWork.ts';
+import type { CardSubject } from '#engine/simulation/scenarios/cardSubject.ts';
+import { listElections } from '#page/features/cards/election/readElection.ts';
+import { askAboutScore } from '#page/features/player/readout/askAboutScore.ts';
+import { askWhy } from '#page/features/session/askWhy.ts';
+import { openCard } from '#page/features/session/cards/openCard.ts';
+import { readQuestion } from '#page/features/session/score/scoreQuestion.ts';
+import { openFile } from '#page/features/share/openFile.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { tabRuns } from '#page/state/playgroundTabs.ts';
+import { saveFile } from '#page/state/saveFile.ts';
+import { closeWhy, useSidePanel } from '#page/state/sidePanel/sidePanel.ts';
+import { getPlayground } from '#page/state/worldModules.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { IS_FULL_SWEEP } from '../../../support/fullSweep.ts';
+import { PlaygroundDriver, SETUP_IDS } from '../../../support/playground/driver.ts';
+import { actAtRandom, createRandom } from '../../../support/playground/randomAction.ts';
 import { betAndRun, finishSeek, follow, getRun, getSession, open, press, setUpPlayer } from '../player/player.tsx';
 
 /* A link, a saved picture and a file open the meters, the card, the answer and the verdict that their sender saw. */
 
-vi.mock('../../../src/state/saveFile.ts');
+vi.mock('#page/state/saveFile.ts');
 // jsdom can't draw, so the picture is a PNG's signature and header.
-vi.mock('../../../src/features/share/clip/clipRenderer.ts', () => {
+vi.mock('#page/features/share/clip/clipRenderer.ts', () => {
   URL.createObjectURL = () => 'blob:picture';
   const header = [0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a, 0, 0, 0, 13, ...Array(21).fill(0)];
   const toBlob = (done: (png: Blob) => void) => done(new Blob([Uint8Array.from(header)]));

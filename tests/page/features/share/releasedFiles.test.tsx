@@ -2,15 +2,15 @@ import { File } from 'node:buffer';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
-import { openFile } from '../../../src/features/share/openFile.ts';
-import { getScenarioAuthor } from '../../../src/features/share/scenarioAuthor.ts';
-import { readLink } from '../../../src/simulation/scenarios/link.ts';
-import { listTextHashes } from '../../../src/simulation/scenarios/migrations/libraryTexts.ts';
-import { getQuestionPreset, hasBet, readBet } from '../../../src/state/bets.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { listTextHashes } from '#engine/simulation/scenarios/migrations/libraryTexts.ts';
+import { openFile } from '#page/features/share/openFile.ts';
+import { getScenarioAuthor } from '#page/features/share/scenarioAuthor.ts';
+import { getQuestionPreset, hasBet, readBet } from '#page/state/bets.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
 const FOLDER = 'tests/released/files';
-const HASHES_FILE = 'src/simulation/scenarios/migrations/releasedTexts.json';
+const HASHES_FILE = 'src/engine/simulation/scenarios/migrations/releasedTexts.json';
 
 const readJson = (path: string) => JSON.parse(readFileSync(path, 'utf8'));
 

@@ -1,8 +1,8 @@
 import { fireEvent, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { SavedRuns } from '../../../src/features/share/SavedRuns.tsx';
-import { readDrafts, readSavedRuns, saveCopy, saveDraft } from '../../../src/state/drafts.ts';
+import { SavedRuns } from '#page/features/share/SavedRuns.tsx';
+import { readDrafts, readSavedRuns, saveCopy, saveDraft } from '#page/state/drafts.ts';
 
 beforeEach(() => localStorage.clear());
 afterEach(() => vi.restoreAllMocks());

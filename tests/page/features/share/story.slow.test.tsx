@@ -1,26 +1,26 @@
 import { Blob } from 'node:buffer';
 import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
 import { beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import { setStoryWorkerFactory } from '../../../src/features/session/analysis/useStory.ts';
-import { createClipRenderer } from '../../../src/features/share/clip/clipRenderer.ts';
-import { extractLinkFromPng } from '../../../src/features/share/pictureLink.ts';
-import ShareDialog from '../../../src/features/share/ShareDialog.tsx';
-import { createSession } from '../../../src/playback/session.ts';
-import { getLoadedPreset, getLoadedWorld, loadCatalogue } from '../../../src/state/catalogues.ts';
-import { openLink } from '../../../src/state/openLink.ts';
-import { usePositionStore } from '../../../src/state/positionStore.ts';
-import { saveFile } from '../../../src/state/saveFile.ts';
-import { draftStory } from '../../../src/stories/draftStory.ts';
-import { toStoryRequest } from '../../../src/stories/storyRequest.ts';
-import { copyText } from '../../../src/ui/clipboard.ts';
-import { followPreviewUrl } from '../../support/previewUrl.ts';
-import { useInlineStoryWorker } from '../../support/storyWorker.ts';
+import { setStoryWorkerFactory } from '#page/features/session/analysis/useStory.ts';
+import { createClipRenderer } from '#page/features/share/clip/clipRenderer.ts';
+import { extractLinkFromPng } from '#page/features/share/pictureLink.ts';
+import ShareDialog from '#page/features/share/ShareDialog.tsx';
+import { getLoadedPreset, getLoadedWorld, loadCatalogue } from '#page/state/catalogues.ts';
+import { openLink } from '#page/state/openLink.ts';
+import { usePositionStore } from '#page/state/positionStore.ts';
+import { saveFile } from '#page/state/saveFile.ts';
+import { copyText } from '#page/ui/clipboard.ts';
+import { createSession } from '#runs/playback/session.ts';
+import { draftStory } from '#runs/stories/draftStory.ts';
+import { toStoryRequest } from '#runs/stories/storyRequest.ts';
+import { followPreviewUrl } from '../../../support/previewUrl.ts';
+import { useInlineStoryWorker } from '../../../support/storyWorker.ts';
 
-vi.mock('../../../src/state/saveFile.ts');
-vi.mock('../../../src/ui/clipboard.ts');
-vi.mock('../../../src/features/share/clip/gif.ts', () => ({ encodeGif: async () => new Blob([]) }));
+vi.mock('#page/state/saveFile.ts');
+vi.mock('#page/ui/clipboard.ts');
+vi.mock('#page/features/share/clip/gif.ts', () => ({ encodeGif: async () => new Blob([]) }));
 // jsdom can't draw, so the picture is a PNG's signature and header.
-vi.mock('../../../src/features/share/clip/clipRenderer.ts', () => {
+vi.mock('#page/features/share/clip/clipRenderer.ts', () => {
   URL.createObjectURL = () => 'blob:picture';
   const header = [0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a, 0, 0, 0, 13, ...Array(21).fill(0)];
   const toBlob = (done: (png: Blob) => void) => done(new Blob([Uint8Array.from(header)]));

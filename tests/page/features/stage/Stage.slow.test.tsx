@@ -1,10 +1,10 @@
 import { act, configure, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { setCutPreview } from '../../../src/features/stage/cutPreviewStore.ts';
-import { WorldStage } from '../../../src/features/stage/WorldStage.tsx';
-import type { Session } from '../../../src/playback/session.ts';
-import { stages } from '../../support/stages.ts';
+import { setCutPreview } from '#page/features/stage/cutPreviewStore.ts';
+import { WorldStage } from '#page/features/stage/WorldStage.tsx';
+import type { Session } from '#runs/playback/session.ts';
+import { stages } from '../../../support/stages.ts';
 import { createTestSession, preset, renderWithSession } from '../session/testSession.tsx';
 import { createWorkQueueSession, mockStageSize } from './support.ts';
 

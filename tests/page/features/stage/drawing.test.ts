@@ -4,7 +4,7 @@ import {
   createCanvasRenderer,
   type EncodedSprite,
   type FrameState,
-} from '../../../src/features/stage/drawing.ts';
+} from '#page/features/stage/drawing.ts';
 
 /** Log of the drawing calls, such as "stroke red [50,200]" or "image 30 20". */
 let drawn: string[] = [];

@@ -1,10 +1,10 @@
 import { configure, fireEvent, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { WorldStage } from '../../../src/features/stage/WorldStage.tsx';
-import { parseAddress } from '../../../src/simulation/kernel/addresses.ts';
-import type { Parameters } from '../../../src/simulation/kernel/types.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { getLoaders } from '../../../src/worlds/registry/loaders.ts';
+import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import { WorldStage } from '#page/features/stage/WorldStage.tsx';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getLoaders } from '#worlds/registry/loaders.ts';
 import { createTestSession, preset, renderWithSession } from '../session/testSession.tsx';
 import { mockStageSize } from './support.ts';
 

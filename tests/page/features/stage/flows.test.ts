@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { createFlowTracker } from '../../../src/features/stage/flows.ts';
-import type { EdgeFlow } from '../../../src/scene/scene.ts';
+import type { EdgeFlow } from '#engine/scene/scene.ts';
+import { createFlowTracker } from '#page/features/stage/flows.ts';
 
 /** A flow of messages with a latency of 60 ms. */
 const flow = (count: number): EdgeFlow => ({ key: 'a>b', d: 'M0 0', count, latencyMicros: 60_000 });

@@ -1,9 +1,9 @@
 import { act, screen } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
-import { SeekProgress } from '../../../src/features/stage/SeekProgress.tsx';
-import { createSceneController } from '../../../src/features/stage/sceneController.ts';
-import { stage } from '../../../src/worlds/work-queue/picture/stage.ts';
-import { LAPTOP } from '../../scene/support.ts';
+import { SeekProgress } from '#page/features/stage/SeekProgress.tsx';
+import { createSceneController } from '#page/features/stage/sceneController.ts';
+import { stage } from '#worlds/work-queue/picture/stage.ts';
+import { LAPTOP } from '../../../engine/scene/support.ts';
 import { createTestSession, renderWithSession } from '../session/testSession.tsx';
 
 const TARGET = 30_000_000;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { createLostMessageMarks, createMessageMarks, getSpriteRadius } from '../../../src/scene/messageMarks.ts';
-import type { Mark, MessageAppearance } from '../../../src/scene/scene.ts';
+import { createLostMessageMarks, createMessageMarks, getSpriteRadius } from '#engine/scene/messageMarks.ts';
+import type { Mark, MessageAppearance } from '#engine/scene/scene.ts';
 
 const APPEARANCES: readonly MessageAppearance[] = [
   ...[1, 2, 3].map(

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { getNodeActions } from '../../../src/features/stage/menu/nodeActions.ts';
-import { world as workQueue } from '../../../src/worlds/work-queue/world.ts';
+import { getNodeActions } from '#page/features/stage/menu/nodeActions.ts';
+import { world as workQueue } from '#worlds/work-queue/world.ts';
 import { createTestSession } from '../session/testSession.tsx';
 import { createWorkQueueSession } from './support.ts';
 

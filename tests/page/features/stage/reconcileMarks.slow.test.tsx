@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { reconcileMarks } from '../../../src/features/stage/reconcileMarks.ts';
-import { createSceneController } from '../../../src/features/stage/sceneController.ts';
-import type { Mark } from '../../../src/scene/scene.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { getLoaders } from '../../../src/worlds/registry/loaders.ts';
+import type { Mark } from '#engine/scene/scene.ts';
+import { reconcileMarks } from '#page/features/stage/reconcileMarks.ts';
+import { createSceneController } from '#page/features/stage/sceneController.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getLoaders } from '#worlds/registry/loaders.ts';
 import { createTestSession } from '../session/testSession.tsx';
 
 const group = () => document.createElementNS('http://www.w3.org/2000/svg', 'g');

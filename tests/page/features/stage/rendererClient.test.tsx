@@ -1,12 +1,12 @@
 import { waitFor } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
-import type { EncodedSprite, RendererCommand } from '../../../src/features/stage/drawing.ts';
-import { applyMarkDeltas } from '../../../src/features/stage/markDeltas.ts';
-import { createRendererClient } from '../../../src/features/stage/rendererClient.ts';
-import { createSceneController } from '../../../src/features/stage/sceneController.ts';
-import { startRenderer } from '../../../src/features/stage/startRenderer.ts';
-import type { Gauge, Mark } from '../../../src/scene/scene.ts';
-import { stage } from '../../../src/worlds/work-queue/picture/stage.ts';
+import type { Gauge, Mark } from '#engine/scene/scene.ts';
+import type { EncodedSprite, RendererCommand } from '#page/features/stage/drawing.ts';
+import { applyMarkDeltas } from '#page/features/stage/markDeltas.ts';
+import { createRendererClient } from '#page/features/stage/rendererClient.ts';
+import { createSceneController } from '#page/features/stage/sceneController.ts';
+import { startRenderer } from '#page/features/stage/startRenderer.ts';
+import { stage } from '#worlds/work-queue/picture/stage.ts';
 import { createTestSession } from '../session/testSession.tsx';
 
 afterEach(() => {

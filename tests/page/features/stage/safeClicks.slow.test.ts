@@ -1,17 +1,17 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { getClickEffect } from '../../../src/features/stage/clickEffects.ts';
-import { createSceneController } from '../../../src/features/stage/sceneController.ts';
-import { findStageTarget } from '../../../src/features/stage/stageTargets.ts';
-import type { PointerKind, Tool } from '../../../src/features/stage/tools/tools.ts';
-import { findMessage } from '../../../src/playback/messageHistory.ts';
-import { getTextBox } from '../../../src/scene/faultMarks.ts';
-import { getDataAreas } from '../../../src/scene/hitTest.ts';
-import { type Box, contains, distanceToBox, getCentre, inflate, type Point } from '../../../src/scene/parts/box.ts';
-import type { Viewport } from '../../../src/scene/scene.ts';
-import { worldModules } from '../../../src/state/worldModules.ts';
-import { PLAYGROUND_SCREENS } from '../../scene/playgroundCases.ts';
-import { openPlayground, type PlaygroundDriver, SETUP_IDS } from '../../support/playground/driver.ts';
-import { stages } from '../../support/stages.ts';
+import { getTextBox } from '#engine/scene/faultMarks.ts';
+import { getDataAreas } from '#engine/scene/hitTest.ts';
+import { type Box, contains, distanceToBox, getCentre, inflate, type Point } from '#engine/scene/parts/box.ts';
+import type { Viewport } from '#engine/scene/scene.ts';
+import { getClickEffect } from '#page/features/stage/clickEffects.ts';
+import { createSceneController } from '#page/features/stage/sceneController.ts';
+import { findStageTarget } from '#page/features/stage/stageTargets.ts';
+import type { PointerKind, Tool } from '#page/features/stage/tools/tools.ts';
+import { worldModules } from '#page/state/worldModules.ts';
+import { findMessage } from '#runs/playback/messageHistory.ts';
+import { PLAYGROUND_SCREENS } from '../../../engine/scene/playgroundCases.ts';
+import { openPlayground, type PlaygroundDriver, SETUP_IDS } from '../../../support/playground/driver.ts';
+import { stages } from '../../../support/stages.ts';
 
 type Device = {
   readonly name: string;

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { createSceneController } from '../../../src/features/stage/sceneController.ts';
-import { createSession } from '../../../src/playback/session.ts';
-import { stage } from '../../../src/worlds/leader-election/picture/stage.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { getPreset, LAPTOP } from '../../scene/support.ts';
+import { createSceneController } from '#page/features/stage/sceneController.ts';
+import { createSession } from '#runs/playback/session.ts';
+import { stage } from '#worlds/leader-election/picture/stage.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getPreset, LAPTOP } from '../../../engine/scene/support.ts';
 
 it('stops showing a lease as held in the frame in which it expires, without an event', () => {
   const preset = getPreset('kill-the-coordinator');

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { type AnimationLevel, createShapeAnimator } from '../../../src/features/stage/shapeAnimator.ts';
-import { getMarkBounds } from '../../../src/scene/markBounds.ts';
-import { getCentre } from '../../../src/scene/parts/box.ts';
-import type { Mark } from '../../../src/scene/scene.ts';
+import { getMarkBounds } from '#engine/scene/markBounds.ts';
+import { getCentre } from '#engine/scene/parts/box.ts';
+import type { Mark } from '#engine/scene/scene.ts';
+import { type AnimationLevel, createShapeAnimator } from '#page/features/stage/shapeAnimator.ts';
 
 const DOT: Mark = { tag: 'circle', attributes: { r: 1 } };
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { getGaugeFraction } from '../../../src/features/stage/gauge.ts';
-import { getSpritePose } from '../../../src/features/stage/spritePose.ts';
-import type { Gauge, Sprite } from '../../../src/scene/scene.ts';
+import type { Gauge, Sprite } from '#engine/scene/scene.ts';
+import { getGaugeFraction } from '#page/features/stage/gauge.ts';
+import { getSpritePose } from '#page/features/stage/spritePose.ts';
 
 const sprite: Sprite = {
   key: 'm1',

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { createSceneController } from '../../../src/features/stage/sceneController.ts';
-import { findStageTarget } from '../../../src/features/stage/stageTargets.ts';
-import { connects } from '../../../src/scene/cuts.ts';
-import { findSprite } from '../../../src/scene/hitTest.ts';
-import type { Point } from '../../../src/scene/parts/box.ts';
-import { getSpritePosition } from '../../../src/scene/traffic.ts';
-import { createViewport } from '../../scene/support.ts';
-import { openPlayground } from '../../support/playground/driver.ts';
-import { stages } from '../../support/stages.ts';
+import { connects } from '#engine/scene/cuts.ts';
+import { findSprite } from '#engine/scene/hitTest.ts';
+import type { Point } from '#engine/scene/parts/box.ts';
+import { getSpritePosition } from '#engine/scene/traffic.ts';
+import { createSceneController } from '#page/features/stage/sceneController.ts';
+import { findStageTarget } from '#page/features/stage/stageTargets.ts';
+import { createViewport } from '../../../engine/scene/support.ts';
+import { openPlayground } from '../../../support/playground/driver.ts';
+import { stages } from '../../../support/stages.ts';
 
 function openStage(preset: string) {
   const { session } = openPlayground(preset);

@@ -1,9 +1,9 @@
-import { createSession, type Session } from '../../../src/playback/session.ts';
-import type { Parameters } from '../../../src/simulation/kernel/types.ts';
-import { getDefaultParameters } from '../../../src/simulation/scenarios/parameters.ts';
-import type { ScenarioEntry } from '../../../src/simulation/scenarios/types.ts';
-import { world as workQueue } from '../../../src/worlds/work-queue/world.ts';
-import { mockElementSize } from '../../support/elementSize.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { createSession, type Session } from '#runs/playback/session.ts';
+import { world as workQueue } from '#worlds/work-queue/world.ts';
+import { mockElementSize } from '../../../support/elementSize.ts';
 
 /** A session of the real work queue, paused at an instant. */
 export function createWorkQueueSession({

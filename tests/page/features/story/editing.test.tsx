@@ -1,14 +1,14 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { applyEdits, toEdits, withEnd } from '../../../src/features/authoring/story/edits.ts';
-import { listOwnStops, openStory } from '../../../src/features/story/openedStory.ts';
-import { refreshDraftedSteps, type TimedStop, toDraftedStops } from '../../../src/features/story/steps.ts';
-import { tellStory } from '../../../src/features/story/telling.ts';
-import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { hasBet } from '../../../src/state/bets.ts';
-import { getLoadedPreset, loadCatalogue } from '../../../src/state/catalogues.ts';
-import { createLink } from '../../../src/state/links.ts';
-import { openLink } from '../../../src/state/openLink.ts';
-import type { Story } from '../../../src/stories/story.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { applyEdits, toEdits, withEnd } from '#page/features/authoring/story/edits.ts';
+import { listOwnStops, openStory } from '#page/features/story/openedStory.ts';
+import { refreshDraftedSteps, type TimedStop, toDraftedStops } from '#page/features/story/steps.ts';
+import { tellStory } from '#page/features/story/telling.ts';
+import { hasBet } from '#page/state/bets.ts';
+import { getLoadedPreset, loadCatalogue } from '#page/state/catalogues.ts';
+import { createLink } from '#page/state/links.ts';
+import { openLink } from '#page/state/openLink.ts';
+import type { Story } from '#runs/stories/story.ts';
 
 beforeAll(() => loadCatalogue('work-queue'));
 

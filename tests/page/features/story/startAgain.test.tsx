@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { startAgain } from '../../../src/features/timeline/startAgain.ts';
-import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { openSession, watch } from '../../support/librarySession.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import { startAgain } from '#page/features/timeline/startAgain.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { openSession, watch } from '../../../support/librarySession.ts';
 
 it('Start again keeps an author’s words, and marks those that were about the actions', async () => {
   await loadCatalogue('work-queue');

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { getDefinition } from '../../../src/features/story/TermPopover.tsx';
-import { splitTerms, TERM_PATTERNS } from '../../../src/features/story/terms.ts';
+import { getDefinition } from '#page/features/story/TermPopover.tsx';
+import { splitTerms, TERM_PATTERNS } from '#page/features/story/terms.ts';
 
 it.each(Object.keys(TERM_PATTERNS))('has a definition of %s', (name) => {
   expect(getDefinition(name).text.length).toBeGreaterThan(10);

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import type { Step } from '../../../src/curriculum/step.ts';
-import { performStageAction } from '../../../src/features/session/actions.ts';
-import { matchShortcut } from '../../../src/features/timeline/shortcuts.ts';
-import { runTransportShortcut } from '../../../src/features/timeline/transportKeys.ts';
-import type { Session } from '../../../src/playback/session.ts';
-import { getStageActions } from '../../../src/simulation/scenarios/stageActions.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { getPlayground } from '../../../src/state/worldModules.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { getLoaders } from '../../../src/worlds/registry/loaders.ts';
+import type { Step } from '#engine/curriculum/step.ts';
+import { getStageActions } from '#engine/simulation/scenarios/stageActions.ts';
+import { performStageAction } from '#page/features/session/actions.ts';
+import { matchShortcut } from '#page/features/timeline/shortcuts.ts';
+import { runTransportShortcut } from '#page/features/timeline/transportKeys.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { getPlayground } from '#page/state/worldModules.ts';
+import type { Session } from '#runs/playback/session.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getLoaders } from '#worlds/registry/loaders.ts';
 import { createTestSession } from '../session/testSession.tsx';
 
 const NO_MODIFIERS = { shiftKey: false, altKey: false, ctrlKey: false, metaKey: false, target: null };

@@ -1,9 +1,9 @@
 import { screen } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
-import { getBands } from '../../../src/features/session/bands.ts';
-import { Bands } from '../../../src/features/timeline/Bands.tsx';
-import { formatSpokenTime } from '../../../src/format/spoken.ts';
-import type { Session } from '../../../src/playback/session.ts';
+import { formatSpokenTime } from '#common/format/spoken.ts';
+import { getBands } from '#page/features/session/bands.ts';
+import { Bands } from '#page/features/timeline/Bands.tsx';
+import type { Session } from '#runs/playback/session.ts';
 import { createTestSession, renderWithSession } from '../session/testSession.tsx';
 
 const SECOND = 1_000_000;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { getNodeActions } from '../../../src/features/stage/menu/nodeActions.ts';
-import { stepToKeyMoment } from '../../../src/features/timeline/keyMoments.ts';
-import type { Session } from '../../../src/playback/session.ts';
-import type { LeadershipTimeline } from '../../../src/simulation/metrics/leadershipTimeline.ts';
+import type { LeadershipTimeline } from '#engine/simulation/metrics/leadershipTimeline.ts';
+import { getNodeActions } from '#page/features/stage/menu/nodeActions.ts';
+import { stepToKeyMoment } from '#page/features/timeline/keyMoments.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { createTestSession, preset } from '../session/testSession.tsx';
 
 /** Five servers with an established leader and no faults. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nameRuns } from '../../../src/features/timeline/runNames.ts';
+import { nameRuns } from '#page/features/timeline/runNames.ts';
 
 const kill = (atMs: number) => ({ do: 'crash', target: 'worker-1', atMs });
 const freeze = (atMs: number) => ({ do: 'pause', target: 'worker-1', atMs });

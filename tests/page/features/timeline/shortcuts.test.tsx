@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { type KeyPress, matchShortcut, shortcuts } from '../../../src/features/timeline/shortcuts.ts';
+import { type KeyPress, matchShortcut, shortcuts } from '#page/features/timeline/shortcuts.ts';
 
 const press = (code: string, more: Partial<KeyPress> = {}): KeyPress => ({
   code,

@@ -1,14 +1,14 @@
 import { act, fireEvent, renderHook, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { setAnalysisWorkerFactory } from '../../../src/features/session/analysis/analysisClient.ts';
-import { Bands } from '../../../src/features/timeline/Bands.tsx';
-import { Transport } from '../../../src/features/timeline/index.ts';
-import { runTransportShortcut } from '../../../src/features/timeline/transportKeys.ts';
-import { getSettingCommands } from '../../../src/simulation/scenarios/fixRows.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { closeWhy, useWhyQuery } from '../../../src/state/sidePanel/sidePanel.ts';
-import { openPlayground } from '../../support/playground/driver.ts';
+import { getSettingCommands } from '#engine/simulation/scenarios/fixRows.ts';
+import { setAnalysisWorkerFactory } from '#page/features/session/analysis/analysisClient.ts';
+import { Bands } from '#page/features/timeline/Bands.tsx';
+import { Transport } from '#page/features/timeline/index.ts';
+import { runTransportShortcut } from '#page/features/timeline/transportKeys.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { closeWhy, useWhyQuery } from '#page/state/sidePanel/sidePanel.ts';
+import { openPlayground } from '../../../support/playground/driver.ts';
 import { createTestSession, renderWithSession } from '../session/testSession.tsx';
 
 const SECOND = 1_000_000;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runTransportShortcut } from '../../../src/features/timeline/transportKeys.ts';
+import { runTransportShortcut } from '#page/features/timeline/transportKeys.ts';
 import { createTestSession } from '../session/testSession.tsx';
 
 test.each([

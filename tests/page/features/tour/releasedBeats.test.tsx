@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
-import { readPath } from '../../../src/features/tour/tourHistory.ts';
-import { tour } from '../../../src/worlds/work-queue/teaching/tour/tour.ts';
+import { readPath } from '#page/features/tour/tourHistory.ts';
+import { tour } from '#worlds/work-queue/teaching/tour/tour.ts';
 
 afterEach(() => history.replaceState(null, '', location.pathname));
 

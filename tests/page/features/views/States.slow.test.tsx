@@ -1,10 +1,10 @@
 import { act, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import States from '../../../src/features/views/States/States.tsx';
-import type { Session } from '../../../src/playback/session.ts';
-import type { TraceEntry } from '../../../src/simulation/kernel/types.ts';
-import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import States from '#page/features/views/States/States.tsx';
+import type { Session } from '#runs/playback/session.ts';
 import { createTestSession, preset, renderWithSession } from '../session/testSession.tsx';
 import { mockStageSize } from '../stage/support.ts';
 

@@ -1,21 +1,21 @@
 import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { askWhy } from '../../../src/features/session/askWhy.ts';
-import { SessionContext } from '../../../src/features/session/useSession.ts';
-import { getVisibleRange } from '../../../src/features/session/visibleRangeStore.ts';
-import Messages from '../../../src/features/views/Messages/Messages.tsx';
-import type { Answer } from '../../../src/narration/why.ts';
-import { findMessage } from '../../../src/playback/messageHistory.ts';
-import type { Session } from '../../../src/playback/session.ts';
-import type { TraceEntry } from '../../../src/simulation/kernel/types.ts';
-import { discardCard, useSidePanel, useWhyQuery } from '../../../src/state/sidePanel/sidePanel.ts';
-import type { WhyQuery } from '../../../src/state/sidePanel/whyQuery.ts';
+import type { Answer } from '#engine/narration/why.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { askWhy } from '#page/features/session/askWhy.ts';
+import { SessionContext } from '#page/features/session/useSession.ts';
+import { getVisibleRange } from '#page/features/session/visibleRangeStore.ts';
+import Messages from '#page/features/views/Messages/Messages.tsx';
+import { discardCard, useSidePanel, useWhyQuery } from '#page/state/sidePanel/sidePanel.ts';
+import type { WhyQuery } from '#page/state/sidePanel/whyQuery.ts';
+import { findMessage } from '#runs/playback/messageHistory.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { createTestSession, renderWithSession } from '../session/testSession.tsx';
 import { mockStageSize } from '../stage/support.ts';
 
-vi.mock('../../../src/features/session/askWhy.ts');
-vi.mock('../../../src/state/sidePanel/sidePanel.ts', async (importOriginal) => ({
+vi.mock('#page/features/session/askWhy.ts');
+vi.mock('#page/state/sidePanel/sidePanel.ts', async (importOriginal) => ({
   ...(await importOriginal<object>()),
   useWhyQuery: vi.fn(),
 }));

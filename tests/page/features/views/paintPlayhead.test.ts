@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { LanePainter } from '../../../src/features/views/Messages/paintDiagram.ts';
-import { paintPlayhead } from '../../../src/features/views/Messages/paintPlayhead.ts';
-import type { LaneLayout } from '../../../src/scene/spaceTime/lanes.ts';
+import type { LaneLayout } from '#engine/scene/spaceTime/lanes.ts';
+import { LanePainter } from '#page/features/views/Messages/paintDiagram.ts';
+import { paintPlayhead } from '#page/features/views/Messages/paintPlayhead.ts';
 
 /** The labels painted on a 10-second, 1,000-pixel axis with the playhead at this time. */
 function getAxisLabels(viewMicros: number): readonly string[] {

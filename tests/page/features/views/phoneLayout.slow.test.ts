@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { formatCauses, LABEL_FONT_PX } from '../../../src/features/views/States/arrowLabel.ts';
-import { fitChart } from '../../../src/features/views/States/fitChart.ts';
-import type { Box, Layout } from '../../../src/features/views/States/layout.ts';
-import { inflate, overlap } from '../../../src/scene/parts/box.ts';
-import { hasStatechart } from '../../../src/simulation/machines/machineProcess.ts';
-import { createStatechart, listStates, type Statechart } from '../../../src/simulation/machines/statechart.ts';
-import type { World } from '../../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { getMachines } from '../../support/statecharts.ts';
+import { inflate, overlap } from '#engine/scene/parts/box.ts';
+import { hasStatechart } from '#engine/simulation/machines/machineProcess.ts';
+import { createStatechart, listStates, type Statechart } from '#engine/simulation/machines/statechart.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
+import { formatCauses, LABEL_FONT_PX } from '#page/features/views/States/arrowLabel.ts';
+import { fitChart } from '#page/features/views/States/fitChart.ts';
+import type { Box, Layout } from '#page/features/views/States/layout.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getMachines } from '../../../support/statecharts.ts';
 
 const PHONE_STAGES = [
   { width: 320, height: 260 },

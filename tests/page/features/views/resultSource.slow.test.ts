@@ -1,15 +1,15 @@
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
-import type { Verdicts } from '../../../src/curriculum/verdict.ts';
-import { playToVerdict } from '../../../src/features/session/playToVerdict.ts';
-import { useEvidenceStore } from '../../../src/features/views/evidenceStore.ts';
-import { createResultSource } from '../../../src/features/views/Result/resultSource.ts';
-import { getComparison } from '../../../src/playback/comparison.ts';
-import { createSession, type Session } from '../../../src/playback/session.ts';
-import type { Evidence } from '../../../src/scene/result/evidence.ts';
-import { sideBySide } from '../../../src/simulation/scenarios/sideBySide.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { facts } from '../../../src/worlds/replicated-queue/explanations/result/index.ts';
-import { verdicts } from '../../../src/worlds/replicated-queue/teaching/verdicts.ts';
+import type { Verdicts } from '#engine/curriculum/verdict.ts';
+import type { Evidence } from '#engine/scene/result/evidence.ts';
+import { sideBySide } from '#engine/simulation/scenarios/sideBySide.ts';
+import { playToVerdict } from '#page/features/session/playToVerdict.ts';
+import { useEvidenceStore } from '#page/features/views/evidenceStore.ts';
+import { createResultSource } from '#page/features/views/Result/resultSource.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { getComparison } from '#runs/playback/comparison.ts';
+import { createSession, type Session } from '#runs/playback/session.ts';
+import { facts } from '#worlds/raft/explanations/result/index.ts';
+import { verdicts } from '#worlds/raft/teaching/verdicts.ts';
 import { createTestSession, preset } from '../session/testSession.tsx';
 
 const EVIDENCE: Evidence = { form: 'lanes', rows: 'process', kinds: ['crash'], title: 'The answer.' };

@@ -1,23 +1,20 @@
 import { screen } from '@testing-library/react';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { playToVerdict } from '../../../src/features/session/playToVerdict.ts';
-import { OutcomeCharts } from '../../../src/features/views/Result/outcomes/OutcomeCharts.tsx';
-import { getOutcomeReader } from '../../../src/features/views/Result/outcomes/outcomeReader.ts';
-import { createResultSource } from '../../../src/features/views/Result/resultSource.ts';
-import { findViolationWindow } from '../../../src/features/views/Result/violationWindow.ts';
-import { complete } from '../../../src/forks/task.ts';
-import { createSession, type Session } from '../../../src/playback/session.ts';
-import type { ResultDrawing } from '../../../src/scene/result/drawResult.ts';
-import { drawOutcomes } from '../../../src/scene/result/outcomes/drawOutcomes.ts';
-import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { facts } from '../../../src/worlds/replicated-queue/explanations/result/index.ts';
-import {
-  type LinearizableState,
-  linearizable,
-} from '../../../src/worlds/replicated-queue/model/invariants/linearizable.ts';
-import { verdicts } from '../../../src/worlds/replicated-queue/teaching/verdicts.ts';
-import { drawLegibly, getWords, STAGES } from '../../support/legibleResult.ts';
+import type { ResultDrawing } from '#engine/scene/result/drawResult.ts';
+import { drawOutcomes } from '#engine/scene/result/outcomes/drawOutcomes.ts';
+import { playToVerdict } from '#page/features/session/playToVerdict.ts';
+import { OutcomeCharts } from '#page/features/views/Result/outcomes/OutcomeCharts.tsx';
+import { getOutcomeReader } from '#page/features/views/Result/outcomes/outcomeReader.ts';
+import { createResultSource } from '#page/features/views/Result/resultSource.ts';
+import { findViolationWindow } from '#page/features/views/Result/violationWindow.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { complete } from '#runs/forks/task.ts';
+import { createSession, type Session } from '#runs/playback/session.ts';
+import { facts } from '#worlds/raft/explanations/result/index.ts';
+import { type LinearizableState, linearizable } from '#worlds/raft/model/invariants/linearizable.ts';
+import { verdicts } from '#worlds/raft/teaching/verdicts.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { drawLegibly, getWords, STAGES } from '../../../support/legibleResult.ts';
 import { createTestSession, renderWithSession } from '../session/testSession.tsx';
 
 const MARK = /not linearizable/i;

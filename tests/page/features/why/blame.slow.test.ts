@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { WhySubject } from '../../../src/narration/why.ts';
-import type { AppData } from '../../../src/worlds/shared-state/model/protocol/app.ts';
-import { openPlayground, type PlaygroundDriver } from '../../support/playground/driver.ts';
-import { runUpTo } from '../../support/whyParsing.ts';
-import { findFalseClaims } from '../../support/whyVerifiers.ts';
+import type { WhySubject } from '#engine/narration/why.ts';
+import type { AppData } from '#worlds/shared-state/model/protocol/app.ts';
+import { openPlayground, type PlaygroundDriver } from '../../../support/playground/driver.ts';
+import { runUpTo } from '../../../support/whyParsing.ts';
+import { findFalseClaims } from '../../../support/whyVerifiers.ts';
 import { readSteps } from './support.ts';
 
 const kill = (target: string) => ({ do: 'crash', target });

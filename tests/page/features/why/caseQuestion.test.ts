@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { getBands } from '../../../src/features/session/bands.ts';
-import { getRecentMicros, replaySince } from '../../../src/features/session/score/alarmReading.ts';
-import { findCaseQuestion } from '../../../src/features/why/caseQuestion.ts';
-import type { WhySubject } from '../../../src/narration/why.ts';
-import { openPlayground, type PlaygroundDriver } from '../../support/playground/driver.ts';
+import type { WhySubject } from '#engine/narration/why.ts';
+import { getBands } from '#page/features/session/bands.ts';
+import { getRecentMicros, replaySince } from '#page/features/session/score/alarmReading.ts';
+import { findCaseQuestion } from '#page/features/why/caseQuestion.ts';
+import { openPlayground, type PlaygroundDriver } from '../../../support/playground/driver.ts';
 
 function choose({ session, playground }: PlaygroundDriver, about: WhySubject, invariantId?: string) {
   const question = findCaseQuestion(session, playground, about, invariantId);

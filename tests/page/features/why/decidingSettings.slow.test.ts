@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { listCaseSteps } from '../../../src/narration/caseSteps.ts';
-import { playSetup, type Step } from '../../dares/playSetup.ts';
-import { PlaygroundDriver } from '../../support/playground/driver.ts';
+import { listCaseSteps } from '#engine/narration/caseSteps.ts';
+import { playSetup, type Step } from '../../../runs/dares/playSetup.ts';
+import { PlaygroundDriver } from '../../../support/playground/driver.ts';
 import { readSteps } from './support.ts';
 
 function play(setup: string, steps: readonly Step[], seconds: number): PlaygroundDriver {

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { readValue } from '../../../src/playback/scoreboard.ts';
-import { WORLD_IDS } from '../../../src/worlds/registry/ids.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { getPlaygroundPreset, PlaygroundDriver, SETUP_IDS } from '../../support/playground/driver.ts';
-import { actAtRandom, createRandom } from '../../support/playground/randomAction.ts';
+import { readValue } from '#runs/playback/scoreboard.ts';
+import { WORLD_IDS } from '#worlds/registry/ids.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getPlaygroundPreset, PlaygroundDriver, SETUP_IDS } from '../../../support/playground/driver.ts';
+import { actAtRandom, createRandom } from '../../../support/playground/randomAction.ts';
 import { listWaits, readSteps } from './support.ts';
 
 const MOMENT_COUNT = 2;

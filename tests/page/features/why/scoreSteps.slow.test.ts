@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { listSteps } from '../../../src/features/why/scoreSteps.ts';
-import { groupWaits } from '../../../src/narration/waits.ts';
-import { openLink } from '../../forks/support.ts';
-import { openPlayground, type PlaygroundDriver, SETUP_IDS } from '../../support/playground/driver.ts';
+import { groupWaits } from '#engine/narration/waits.ts';
+import { listSteps } from '#page/features/why/scoreSteps.ts';
+import { openLink } from '../../../runs/forks/support.ts';
+import { openPlayground, type PlaygroundDriver, SETUP_IDS } from '../../../support/playground/driver.ts';
 import links from './stepLinks.json' with { type: 'json' };
 import { listWaits, readSteps } from './support.ts';
 

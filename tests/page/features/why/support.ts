@@ -1,13 +1,13 @@
-import { recordRunCached } from '../../../src/analysis/recordRunCached.ts';
-import { readQuestion } from '../../../src/features/session/score/scoreQuestion.ts';
-import { listSteps } from '../../../src/features/why/scoreSteps.ts';
-import { RunHistory } from '../../../src/narration/runHistory.ts';
-import type { MeterQuestion, Wait } from '../../../src/narration/waits.ts';
-import { plainText } from '../../../src/narration/wording.ts';
-import { microsToMs } from '../../../src/simulation/kernel/time.ts';
-import { getExplanations } from '../../../src/worlds/registry/explanations.ts';
-import { readCounterfactual } from '../../forks/support.ts';
-import type { PlaygroundDriver } from '../../support/playground/driver.ts';
+import { RunHistory } from '#engine/narration/runHistory.ts';
+import type { MeterQuestion, Wait } from '#engine/narration/waits.ts';
+import { plainText } from '#engine/narration/wording.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import { readQuestion } from '#page/features/session/score/scoreQuestion.ts';
+import { listSteps } from '#page/features/why/scoreSteps.ts';
+import { recordRunCached } from '#runs/analysis/recordRunCached.ts';
+import { getExplanations } from '#worlds/registry/explanations.ts';
+import { readCounterfactual } from '../../../runs/forks/support.ts';
+import type { PlaygroundDriver } from '../../../support/playground/driver.ts';
 
 /** The steps as the page shows them, at an outcome's meter or else at the status line. */
 export function readSteps(player: PlaygroundDriver, outcomeId?: string) {

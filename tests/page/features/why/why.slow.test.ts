@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { WORLD_IDS, type WorldId } from '../../../src/worlds/registry/ids.ts';
-import { askStory } from '../../forks/support.ts';
-import { openPlayground, type PlaygroundDriver } from '../../support/playground/driver.ts';
+import { WORLD_IDS, type WorldId } from '#worlds/registry/ids.ts';
+import { askStory } from '../../../runs/forks/support.ts';
+import { openPlayground, type PlaygroundDriver } from '../../../support/playground/driver.ts';
 import { listWaits, readSteps } from './support.ts';
 
 it.each([

@@ -1,13 +1,13 @@
 import { fireEvent, render, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { SessionContext } from '../../../src/features/session/useSession.ts';
-import { WhyFailure } from '../../../src/features/why/WhyFailure.tsx';
-import { createSession } from '../../../src/playback/session.ts';
-import { readLink } from '../../../src/simulation/scenarios/link.ts';
-import { closeWhy, useSidePanel } from '../../../src/state/sidePanel/sidePanel.ts';
-import type { WhyQuery } from '../../../src/state/sidePanel/whyQuery.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { getWorld } from '../../../src/worlds/registry/worlds.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { SessionContext } from '#page/features/session/useSession.ts';
+import { WhyFailure } from '#page/features/why/WhyFailure.tsx';
+import { closeWhy, useSidePanel } from '#page/state/sidePanel/sidePanel.ts';
+import type { WhyQuery } from '#page/state/sidePanel/whyQuery.ts';
+import { createSession } from '#runs/playback/session.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 test('at the event limit, one press asks about the part of the run that fits', ({ onTestFinished }) => {
   const link = readLink('#/play?s=naive', catalogue);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { readWorkFile } from '../../../src/features/work/workFile.ts';
-import { WORK_FORMAT } from '../../../src/simulation/scenarios/workFileFormat.ts';
+import { WORK_FORMAT } from '#engine/simulation/scenarios/workFileFormat.ts';
+import { readWorkFile } from '#page/features/work/workFile.ts';
 
 /* Up to version 3, a rule's entry had its code, and the list of lessons had the user's own. */
 

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { findEntryKind } from '../../../src/features/work/entries.ts';
+import { findEntryKind } from '#page/features/work/entries.ts';
 
 /* A new storage key belongs in `ENTRY_KINDS`, or below. Here, `x` stands for a key's variable part. */
 

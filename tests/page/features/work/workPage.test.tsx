@@ -1,12 +1,12 @@
 import { File } from 'node:buffer';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { codeBlock, paragraph } from '../../../src/features/lessons/takeaways/document.ts';
-import { toHtml } from '../../../src/features/lessons/takeaways/html.ts';
-import type { Entry } from '../../../src/features/work/entries.ts';
-import { holdsWork } from '../../../src/features/work/lazyWork.ts';
-import { formatWorkFile, readWorkFile } from '../../../src/features/work/workFile.ts';
-import { formatWorkTag } from '../../../src/features/work/workPage.ts';
+import { codeBlock, paragraph } from '#page/features/lessons/takeaways/document.ts';
+import { toHtml } from '#page/features/lessons/takeaways/html.ts';
+import type { Entry } from '#page/features/work/entries.ts';
+import { holdsWork } from '#page/features/work/lazyWork.ts';
+import { formatWorkFile, readWorkFile } from '#page/features/work/workFile.ts';
+import { formatWorkTag } from '#page/features/work/workPage.ts';
 
 const toEntries = (text: string): readonly Entry[] => [
   { kind: 'code', key: 'lockstep.build.worker.code', value: text },

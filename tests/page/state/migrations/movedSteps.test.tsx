@@ -1,16 +1,16 @@
 import { renderHook } from '@testing-library/react';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { findStep, getLessonPath } from '../../../src/curriculum/lessonPath.ts';
-import { getSections } from '../../../src/curriculum/stepSections.ts';
-import { restorePosition } from '../../../src/features/live/presenterPosition.ts';
-import { findLinkedStep } from '../../../src/features/player/lesson/findStep.ts';
-import { parseLessonQuery } from '../../../src/state/lessonQuery.ts';
-import { getResumeStep } from '../../../src/state/migrations/workshopPlace.ts';
-import { getProgramTextKey } from '../../../src/state/texts/textKeys.ts';
-import { useWorkshopPlaces } from '../../../src/state/workshopProgress.ts';
-import { workshopContents } from '../../../src/worlds/registry/workshops/contents.ts';
-import { workshops } from '../../../src/worlds/registry/workshops/workshops.prepared.ts';
-import { workshop as content } from '../../../src/worlds/replicated-queue/teaching/workshop.ts';
+import { findStep, getLessonPath } from '#engine/curriculum/lessonPath.ts';
+import { getSections } from '#engine/curriculum/stepSections.ts';
+import { restorePosition } from '#page/features/live/presenterPosition.ts';
+import { findLinkedStep } from '#page/features/player/lesson/findStep.ts';
+import { parseLessonQuery } from '#page/state/lessonQuery.ts';
+import { getResumeStep } from '#page/state/migrations/workshopPlace.ts';
+import { getProgramTextKey } from '#page/state/texts/textKeys.ts';
+import { useWorkshopPlaces } from '#page/state/workshopProgress.ts';
+import { workshop as content } from '#worlds/raft/teaching/workshop.ts';
+import { workshopContents } from '#worlds/registry/workshops/contents.ts';
+import { workshops } from '#worlds/registry/workshops/workshops.prepared.ts';
 
 /* Version 1.5.0 taught Workshop 4's retries before the vote exercise, and 1.6.0 in Test. Neither had programs. */
 

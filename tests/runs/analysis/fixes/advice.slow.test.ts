@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { getExampleScenario } from '../../../src/failures/exampleScenario.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { procedures } from '../../../src/worlds/streams/explanations/failures/procedures.ts';
-import { failureTexts } from '../../../src/worlds/streams/explanations/failures/texts/index.ts';
-import { diagnose, loadCase } from '../../support/fixes.ts';
+import { getExampleScenario } from '#engine/failures/exampleScenario.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { procedures } from '#worlds/streams/explanations/failures/procedures.ts';
+import { failureTexts } from '#worlds/streams/explanations/failures/texts/index.ts';
+import { diagnose, loadCase } from '../../../support/fixes.ts';
 
 const getStorageOutage = (maxPollIntervalMs: number) =>
   `s=hot-key&set=hotKey:false,arrivalRatePerSecond:1.5,maxPollIntervalMs:${maxPollIntervalMs}&do=crash:result-store@5000,restart:result-store@16000&until=40000`;

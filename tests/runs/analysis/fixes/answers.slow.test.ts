@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { explain } from '../../../src/analysis/explain.ts';
-import { type Answer, formatAnswer, type WhySubject } from '../../../src/narration/why.ts';
-import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import { getWorld } from '../../../src/worlds/registry/worlds.ts';
-import { findAnswerProblems } from '../../support/failureLaws.ts';
-import { diagnose, getFixes, loadCase, summarize } from '../../support/fixes.ts';
+import { type Answer, formatAnswer, type WhySubject } from '#engine/narration/why.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { explain } from '#runs/analysis/explain.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { findAnswerProblems } from '../../../support/failureLaws.ts';
+import { diagnose, getFixes, loadCase, summarize } from '../../../support/fixes.ts';
 
 function vary(base: Scenario, parameters: Scenario['parameters'], rest: Partial<Scenario> = {}): Scenario {
   return { ...base, ...rest, parameters: { ...base.parameters, ...parameters } };

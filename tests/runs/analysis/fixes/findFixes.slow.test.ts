@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest';
-import { findActions } from '../../../src/analysis/fixes/actions.ts';
-import { inlineRandomFaults } from '../../../src/analysis/shrink.ts';
-import type { Fix, FixReport } from '../../../src/narration/fix.ts';
-import type { Parameters } from '../../../src/simulation/kernel/types.ts';
-import { getSideScenario, mergeScripts, SIDES } from '../../../src/simulation/scenarios/compare.ts';
-import type { RunResult } from '../../../src/simulation/scenarios/runResult.ts';
-import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
-import type { Scenario, SideName } from '../../../src/simulation/scenarios/types.ts';
-import { getHarmRules } from '../../../src/worlds/registry/harms.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { getWorld } from '../../../src/worlds/registry/worlds.ts';
-import { findFalseAmounts, getFixes, getFixReport } from '../../support/fixes.ts';
-import { IS_FULL_SWEEP } from '../../support/fullSweep.ts';
-import { getResult } from '../../support/sharedRuns.ts';
+import type { Fix, FixReport } from '#engine/narration/fix.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import { getSideScenario, mergeScripts, SIDES } from '#engine/simulation/scenarios/compare.ts';
+import type { RunResult } from '#engine/simulation/scenarios/runResult.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import type { Scenario, SideName } from '#engine/simulation/scenarios/types.ts';
+import { findActions } from '#runs/analysis/fixes/actions.ts';
+import { inlineRandomFaults } from '#runs/analysis/shrink.ts';
+import { getHarmRules } from '#worlds/registry/harms.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { findFalseAmounts, getFixes, getFixReport } from '../../../support/fixes.ts';
+import { IS_FULL_SWEEP } from '../../../support/fullSweep.ts';
+import { getResult } from '../../../support/sharedRuns.ts';
 
 type Case = readonly [id: string, side: SideName, promise: string];
 
@@ -153,7 +153,7 @@ test.each([
 
 /**
  * For each Raft rule: a run without it, and the invariant that is then violated
- * (`src/worlds/replicated-queue/README.md`).
+ * (`src/worlds/raft/README.md`).
  */
 const CHAOS = { id: 'chaos-raft', untilMs: 3_500 };
 test.each<{ rule: string; promise: string; id: string; untilMs?: number; seed?: number; mix?: Parameters }>([

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findLatestHelpfulTime } from '../../../src/analysis/fixes/latestHelpfulTime.ts';
+import { findLatestHelpfulTime } from '#runs/analysis/fixes/latestHelpfulTime.ts';
 
 const moments = Array.from({ length: 100 }, (_, place) => 10 * place);
 

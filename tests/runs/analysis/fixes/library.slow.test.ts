@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { findWorstHarm } from '../../../src/analysis/fixes/summary.ts';
-import { library } from '../../../src/worlds/registry/library.ts';
-import { diagnose, loadCase, summarize } from '../../support/fixes.ts';
+import { findWorstHarm } from '#runs/analysis/fixes/summary.ts';
+import { library } from '#worlds/registry/library.ts';
+import { diagnose, loadCase, summarize } from '../../../support/fixes.ts';
 
 /** By scenario: why no failure fits. The test fails once one does. */
 const EXCEPTIONS: { readonly [id: string]: string } = {

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { formatDiagnosis } from '../../../src/narration/fix.ts';
-import type { Parameters } from '../../../src/simulation/kernel/types.ts';
-import type { ScenarioEntry } from '../../../src/simulation/scenarios/types.ts';
-import { findAnswerProblems } from '../../support/failureLaws.ts';
-import { diagnose, loadCase } from '../../support/fixes.ts';
+import { formatDiagnosis } from '#engine/narration/fix.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { findAnswerProblems } from '../../../support/failureLaws.ts';
+import { diagnose, loadCase } from '../../../support/fixes.ts';
 
 /* Incidents that look like another one, each with that other one as a control. */
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { Parameters } from '../../../src/simulation/kernel/types.ts';
-import { readScenarioText } from '../../../src/simulation/scenarios/scenarioFile.ts';
-import type { ScenarioEntry } from '../../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { diagnose } from '../../support/fixes.ts';
-import { askAtEnd, recordHistory } from '../../support/overlappingJobFaults.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import { readScenarioText } from '#engine/simulation/scenarios/scenarioFile.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { diagnose } from '../../../support/fixes.ts';
+import { askAtEnd, recordHistory } from '../../../support/overlappingJobFaults.ts';
 
 function createScenario(world: string, parameters: Parameters, script: readonly ScenarioEntry[] = []) {
   const read = readScenarioText(

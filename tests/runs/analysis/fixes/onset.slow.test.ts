@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { getWorld, readCase } from '../../../scripts/diagnosis/libraryCases.ts';
-import { explain } from '../../../src/analysis/explain.ts';
-import { recordRunCached } from '../../../src/analysis/recordRunCached.ts';
-import type { WhySubject } from '../../../src/narration/why.ts';
-import { plainText } from '../../../src/narration/wording.ts';
-import { msToMicros } from '../../../src/simulation/kernel/time.ts';
-import { getSideScenario } from '../../../src/simulation/scenarios/compare.ts';
+import type { WhySubject } from '#engine/narration/why.ts';
+import { plainText } from '#engine/narration/wording.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import { explain } from '#runs/analysis/explain.ts';
+import { recordRunCached } from '#runs/analysis/recordRunCached.ts';
+import { getWorld, readCase } from '../../../../scripts/diagnosis/libraryCases.ts';
 
 /** Asks at the run's end about the last entry of a kind, or else about the whole run. A first result is no harm. */
 function ask(query: string, entryKind?: string) {

@@ -1,9 +1,9 @@
 import { expect, test, vi } from 'vitest';
-import { withReleasableTrace } from '../../../src/analysis/fixes/releaseTrace.ts';
-import { recordRun } from '../../../src/analysis/record.ts';
-import { readLink } from '../../../src/simulation/scenarios/link.ts';
-import { catalogue } from '../../../src/worlds/registry/library.ts';
-import { getWorld } from '../../../src/worlds/registry/worlds.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { withReleasableTrace } from '#runs/analysis/fixes/releaseTrace.ts';
+import { recordRun } from '#runs/analysis/record.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 function createRun(seed: number) {
   const link = readLink(`#/play?s=naive&r=${seed}`, catalogue);

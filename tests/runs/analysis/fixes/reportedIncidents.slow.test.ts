@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { plainText } from '../../../src/narration/wording.ts';
-import type { Parameters } from '../../../src/simulation/kernel/types.ts';
-import type { ScenarioEntry } from '../../../src/simulation/scenarios/types.ts';
-import { diagnose, loadCase } from '../../support/fixes.ts';
+import { plainText } from '#engine/narration/wording.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { diagnose, loadCase } from '../../../support/fixes.ts';
 
 /* Incidents from public reports, also with other durations, loads and victims. */
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { withChanges } from '../../../src/analysis/fixes/changes.ts';
-import { findWorstHarm, getHarms } from '../../../src/analysis/fixes/summary.ts';
-import { runTrial } from '../../../src/analysis/fixes/trial.ts';
-import type { Parameters } from '../../../src/simulation/kernel/types.ts';
-import { getFixes, loadCase, summarize } from '../../support/fixes.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import { withChanges } from '#runs/analysis/fixes/changes.ts';
+import { findWorstHarm, getHarms } from '#runs/analysis/fixes/summary.ts';
+import { runTrial } from '#runs/analysis/fixes/trial.ts';
+import { getFixes, loadCase, summarize } from '../../../support/fixes.ts';
 
 type Options = { readonly harmId?: string; readonly trades?: readonly string[] };
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { getFixVendorKeys } from '../../../src/analysis/fixes/vendorKeys.ts';
-import type { Parameters } from '../../../src/simulation/kernel/types.ts';
-import type { VendorRow } from '../../../src/vendors/row.ts';
-import { VENDOR_ROWS } from '../../../src/vendors/table.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import type { VendorRow } from '#engine/vendors/row.ts';
+import { VENDOR_ROWS } from '#engine/vendors/table.ts';
+import { getFixVendorKeys } from '#runs/analysis/fixes/vendorKeys.ts';
 
 const getLimits = (world: string, changes: Parameters) =>
   Object.fromEntries(getFixVendorKeys(changes, world, { ownership: 'group' }).map(({ key, limit }) => [key, limit]));

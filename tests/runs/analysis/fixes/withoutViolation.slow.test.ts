@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { runScenario } from '../../../src/analysis/run.ts';
-import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
-import type { MetricId } from '../../../src/worlds/registry/metricIds.ts';
-import { getWorld } from '../../../src/worlds/registry/worlds.ts';
-import { getFixes, getFixReport, loadReport } from '../../support/fixes.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import type { MetricId } from '#worlds/registry/metricIds.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { getFixes, getFixReport, loadReport } from '../../../support/fixes.ts';
 
 describe('a run that violates no invariant', () => {
   test.each([

@@ -1,7 +1,7 @@
-import { checkSubject } from '../../../src/config-check/checkSubject.ts';
-import { readSubjects } from '../../../src/config-check/reader/readSubjects.ts';
-import { getStackCheck, STACK_CHECKS } from '../../../src/config-check/stacks.ts';
-import type { StackId } from '../../../src/vendors/stacks.ts';
+import type { StackId } from '#engine/vendors/stacks.ts';
+import { checkSubject } from '#tools/config-check/checkSubject.ts';
+import { readSubjects } from '#tools/config-check/reader/readSubjects.ts';
+import { getStackCheck, STACK_CHECKS } from '#tools/config-check/stacks.ts';
 
 /** Texts by their files' names, or pasted text. */
 export type Files = string | { readonly [name: string]: string };

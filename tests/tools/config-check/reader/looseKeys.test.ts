@@ -1,6 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: configuration files have placeholders
 import { expect, test } from 'vitest';
-import type { StackId } from '../../../src/vendors/stacks.ts';
+import type { StackId } from '#engine/vendors/stacks.ts';
 import { checkFiles, type Files } from './checkFiles.ts';
 
 const DOTNET = '{"Kafka": {"GroupId": "a", "MaxPollIntervalMs": 90000}}';

@@ -3,12 +3,12 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { checkSubject } from '../../../src/config-check/checkSubject.ts';
-import { decodeConfig } from '../../../src/config-check/reader/decode.ts';
-import { readSubjects } from '../../../src/config-check/reader/readSubjects.ts';
-import type { ConfigFile, Refusal } from '../../../src/config-check/reader/types.ts';
-import { getStackCheck, STACK_CHECKS } from '../../../src/config-check/stacks.ts';
-import type { StackId } from '../../../src/vendors/stacks.ts';
+import type { StackId } from '#engine/vendors/stacks.ts';
+import { checkSubject } from '#tools/config-check/checkSubject.ts';
+import { decodeConfig } from '#tools/config-check/reader/decode.ts';
+import { readSubjects } from '#tools/config-check/reader/readSubjects.ts';
+import type { ConfigFile, Refusal } from '#tools/config-check/reader/types.ts';
+import { getStackCheck, STACK_CHECKS } from '#tools/config-check/stacks.ts';
 
 type Expected = { stack: StackId; settings?: object; usedLines?: number[]; refusal?: object };
 

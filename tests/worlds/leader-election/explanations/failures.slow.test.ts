@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { plainText } from '../../../../src/narration/wording.ts';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
+import { plainText } from '#engine/narration/wording.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { createScenario } from '../../../support/askWhy.ts';
 import { diagnose, loadCase, loadReport } from '../../../support/fixes.ts';
 import { testFailures } from '../../../support/testFailures.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { classifyLedgerLines } from '../../../../src/worlds/leader-election/picture/gateProps.ts';
+import { classifyLedgerLines } from '#worlds/leader-election/picture/gateProps.ts';
 
 it('a refused write shows the highest token accepted before it, not after it', () => {
   const write = (number: number, token: number, accepted: boolean) => ({

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { explain } from '../../../../src/analysis/explain.ts';
-import { recordRunCached } from '../../../../src/analysis/recordRunCached.ts';
-import type { RecordedRun } from '../../../../src/narration/runHistory.ts';
-import { type Answer, formatAnswer, type WhySubject } from '../../../../src/narration/why.ts';
-import type { Micros } from '../../../../src/simulation/kernel/types.ts';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../../../src/worlds/registry/library.ts';
-import { getWorld } from '../../../../src/worlds/registry/worlds.ts';
+import type { RecordedRun } from '#engine/narration/runHistory.ts';
+import { type Answer, formatAnswer, type WhySubject } from '#engine/narration/why.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { explain } from '#runs/analysis/explain.ts';
+import { recordRunCached } from '#runs/analysis/recordRunCached.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 const world = getWorld('leader-election')!;
 const scenarioOf = (id: string, changes: Partial<Scenario> = {}): Scenario => ({

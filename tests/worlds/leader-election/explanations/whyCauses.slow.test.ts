@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { askWhy, createScenario } from '../../../support/askWhy.ts';
 
 const create = (parameters: Scenario['parameters'], ...script: Scenario['script']) =>

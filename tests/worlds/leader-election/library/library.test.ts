@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import { library as leaderElectionLibrary } from '../../../../src/worlds/leader-election/library/index.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { library as leaderElectionLibrary } from '#worlds/leader-election/library/index.ts';
 import { CheckedRun } from '../../../support/checkedRun.ts';
 import { measureFailoverTimes } from '../../../support/failoverTimes.ts';
 import { testLibrary } from '../../../support/testLibrary.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { View } from '../../../../src/worlds/leader-election/model/types.ts';
-import { leaderElectionActions } from '../../../../src/worlds/leader-election/model/userActions.ts';
+import type { View } from '#worlds/leader-election/model/types.ts';
+import { leaderElectionActions } from '#worlds/leader-election/model/userActions.ts';
 import { ElectionRun } from '../../../support/electionRun.ts';
 
 const PRESSED_MS = 10_000;

@@ -1,11 +1,6 @@
 import { array, assert, integer, property, record } from 'fast-check';
 import { describe, it } from 'vitest';
-import {
-  type Fence,
-  isStale,
-  NO_FENCE,
-  passFence,
-} from '../../../../src/worlds/leader-election/model/protocol/fence.ts';
+import { type Fence, isStale, NO_FENCE, passFence } from '#worlds/leader-election/model/protocol/fence.ts';
 
 type Write = { readonly token: number; readonly from: string };
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { TraceEntry, WorldView } from '../../../../src/simulation/kernel/types.ts';
-import type { ScenarioEntry } from '../../../../src/simulation/scenarios/types.ts';
-import { leaderElectionCheckers } from '../../../../src/worlds/leader-election/model/invariants/index.ts';
+import type { TraceEntry, WorldView } from '#engine/simulation/kernel/types.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { leaderElectionCheckers } from '#worlds/leader-election/model/invariants/index.ts';
 import { ElectionRun } from '../../../support/electionRun.ts';
 
 const BOUND = { someoneLeadsWithinMs: 8_000 };

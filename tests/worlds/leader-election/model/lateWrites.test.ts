@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { getLessonPath } from '../../../../src/curriculum/lessonPath.ts';
-import { resolvePlan } from '../../../../src/curriculum/resolvePlan.ts';
-import { isWorthListing, rareCount } from '../../../../src/simulation/metrics/values.ts';
-import type { Json } from '../../../../src/simulation/scenarios/types.ts';
-import { isLate } from '../../../../src/worlds/leader-election/model/protocol/fence.ts';
-import { workshop } from '../../../../src/worlds/leader-election/teaching/workshop.ts';
+import { getLessonPath } from '#engine/curriculum/lessonPath.ts';
+import { resolvePlan } from '#engine/curriculum/resolvePlan.ts';
+import { isWorthListing, rareCount } from '#engine/simulation/metrics/values.ts';
+import type { Json } from '#engine/simulation/scenarios/types.ts';
+import { isLate } from '#worlds/leader-election/model/protocol/fence.ts';
+import { workshop } from '#worlds/leader-election/teaching/workshop.ts';
 import { ElectionRun } from '../../../support/electionRun.ts';
 
 /** The leader freezes in mid-write. The next lease is granted at 10.4 s. */

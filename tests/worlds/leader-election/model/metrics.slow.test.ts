@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { microsToMs } from '../../../../src/simulation/kernel/index.ts';
-import type { TraceEntry } from '../../../../src/simulation/kernel/types.ts';
-import type { ScenarioEntry } from '../../../../src/simulation/scenarios/types.ts';
-import { leaderElectionMetric } from '../../../../src/worlds/leader-election/model/metrics/index.ts';
-import type { LeaderElectionTotals } from '../../../../src/worlds/leader-election/model/metrics/totals.ts';
+import { microsToMs } from '#engine/simulation/kernel/index.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { leaderElectionMetric } from '#worlds/leader-election/model/metrics/index.ts';
+import type { LeaderElectionTotals } from '#worlds/leader-election/model/metrics/totals.ts';
 import { ElectionRun } from '../../../support/electionRun.ts';
 
 const ms = ({ atMicros }: TraceEntry) => microsToMs(atMicros);

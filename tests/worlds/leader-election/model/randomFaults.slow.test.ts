@@ -1,9 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { Json } from '../../../../src/simulation/kernel/types.ts';
-import {
-  type LeadershipLanes,
-  leadershipLanes,
-} from '../../../../src/worlds/leader-election/model/metrics/leadershipBands.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import { type LeadershipLanes, leadershipLanes } from '#worlds/leader-election/model/metrics/leadershipBands.ts';
 import { ElectionRun } from '../../../support/electionRun.ts';
 
 /*

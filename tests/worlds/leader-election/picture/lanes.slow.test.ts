@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { faultPeriodsMetric } from '../../../../src/simulation/metrics/faultPeriods.ts';
-import type { FaultTimeline } from '../../../../src/simulation/metrics/faultTimeline.ts';
-import type { LeadershipTimeline } from '../../../../src/simulation/metrics/leadershipTimeline.ts';
-import { leaderElectionMetric } from '../../../../src/worlds/leader-election/model/metrics/index.ts';
+import { faultPeriodsMetric } from '#engine/simulation/metrics/faultPeriods.ts';
+import type { FaultTimeline } from '#engine/simulation/metrics/faultTimeline.ts';
+import type { LeadershipTimeline } from '#engine/simulation/metrics/leadershipTimeline.ts';
+import { leaderElectionMetric } from '#worlds/leader-election/model/metrics/index.ts';
 import {
   type LeadershipLanes,
   leadershipLanes,
   MAX_SPANS,
-} from '../../../../src/worlds/leader-election/model/metrics/leadershipBands.ts';
-import type { LeaderElectionTotals } from '../../../../src/worlds/leader-election/model/metrics/totals.ts';
+} from '#worlds/leader-election/model/metrics/leadershipBands.ts';
+import type { LeaderElectionTotals } from '#worlds/leader-election/model/metrics/totals.ts';
 import { ElectionRun } from '../../../support/electionRun.ts';
 
 const lanesOf = (run: ElectionRun) => run.simulation.foldState(leadershipLanes.id) as LeadershipLanes;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { listOptions } from '../../../../src/simulation/scenarios/fixRows.ts';
-import { readScore } from '../../../forks/support.ts';
+import { listOptions } from '#engine/simulation/scenarios/fixRows.ts';
+import { readScore } from '../../../runs/forks/support.ts';
 import { getPlaygroundPreset, openPlayground, PlaygroundDriver } from '../../../support/playground/driver.ts';
 
 const openCalm = (preset: string) =>

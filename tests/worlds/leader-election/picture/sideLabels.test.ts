@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { startRun } from '../../../../src/analysis/run.ts';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import type { View } from '../../../../src/worlds/leader-election/model/types.ts';
-import { describeSide } from '../../../../src/worlds/leader-election/picture/sideLabels.ts';
-import { getWorld } from '../../../../src/worlds/registry/worlds.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import type { View } from '#worlds/leader-election/model/types.ts';
+import { describeSide } from '#worlds/leader-election/picture/sideLabels.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { createScenario } from '../../../support/askWhy.ts';
 
 function labelSide(side: string[], strategy: string, ...script: Scenario['script']) {

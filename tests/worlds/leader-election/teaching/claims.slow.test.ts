@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { runScenario } from '../../../../src/analysis/run.ts';
-import { type ChosenSettings, createGoalScenario, createTestScenario } from '../../../../src/curriculum/challenge.ts';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import { challenge } from '../../../../src/worlds/leader-election/teaching/challenge.ts';
-import { getPreset, getPresetWorld } from '../../../curriculum/support/library.ts';
+import { type ChosenSettings, createGoalScenario, createTestScenario } from '#engine/curriculum/challenge.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { challenge } from '#worlds/leader-election/teaching/challenge.ts';
+import { getPreset, getPresetWorld } from '../../../engine/curriculum/support/library.ts';
 import { CheckedRun } from '../../../support/checkedRun.ts';
 
 const run = (scenario: Scenario) => runScenario(scenario, getPresetWorld(scenario.preset!));

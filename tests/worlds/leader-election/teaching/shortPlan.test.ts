@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { getLessonPath } from '../../../../src/curriculum/lessonPath.ts';
-import type { Plan } from '../../../../src/curriculum/plan.ts';
-import { getPlanSteps, resolvePlan } from '../../../../src/curriculum/resolvePlan.ts';
-import { createReport, inPlannedOrder } from '../../../../src/features/programs/recap/report.ts';
-import { toSubmittedProgram } from '../../../../src/state/programSubmission.ts';
-import { coordinatorProgram } from '../../../../src/worlds/leader-election/teaching/program/program.ts';
-import { workshop } from '../../../../src/worlds/leader-election/teaching/workshop.ts';
+import { getLessonPath } from '#engine/curriculum/lessonPath.ts';
+import type { Plan } from '#engine/curriculum/plan.ts';
+import { getPlanSteps, resolvePlan } from '#engine/curriculum/resolvePlan.ts';
+import { createReport, inPlannedOrder } from '#page/features/programs/recap/report.ts';
+import { toSubmittedProgram } from '#page/state/programSubmission.ts';
+import { coordinatorProgram } from '#worlds/leader-election/teaching/program/program.ts';
+import { workshop } from '#worlds/leader-election/teaching/workshop.ts';
 
 const getStep = (plan: Plan, id: string) => getLessonPath(resolvePlan(workshop, plan).content).all.get(id)!.step;
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { getProcess, getProcesses } from '../../../../src/simulation/kernel/processLookup.ts';
-import { migrateBeatId } from '../../../../src/simulation/scenarios/migrations/tourBeats.ts';
-import { LOCK_SERVICE, STORAGE } from '../../../../src/worlds/leader-election/model/protocol/addresses.ts';
-import type { LeaderElection } from '../../../../src/worlds/leader-election/model/types.ts';
-import { tour } from '../../../../src/worlds/leader-election/teaching/tour/tour.ts';
-import { BROKER } from '../../../../src/worlds/shared/model/addresses.ts';
+import { getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import { migrateBeatId } from '#engine/simulation/scenarios/migrations/tourBeats.ts';
+import { BROKER } from '#worlds/common/model/addresses.ts';
+import { LOCK_SERVICE, STORAGE } from '#worlds/leader-election/model/protocol/addresses.ts';
+import type { LeaderElection } from '#worlds/leader-election/model/types.ts';
+import { tour } from '#worlds/leader-election/teaching/tour/tour.ts';
 import { type Evidence, testTour } from '../../../support/tours.ts';
 
 type Run = Evidence<LeaderElection>;

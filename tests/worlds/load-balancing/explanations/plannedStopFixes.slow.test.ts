@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { recordRun } from '../../../../src/analysis/record.ts';
-import { runScenario } from '../../../../src/analysis/run.ts';
-import { getSideScenario } from '../../../../src/simulation/scenarios/compare.ts';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../../../src/worlds/registry/library.ts';
-import { getWorld } from '../../../../src/worlds/registry/worlds.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { recordRun } from '#runs/analysis/record.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { getFixes, loadReport } from '../../../support/fixes.ts';
 
 const world = getWorld('distribution')!;

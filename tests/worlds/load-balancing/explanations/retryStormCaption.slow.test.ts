@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { narrate } from '../../../../src/analysis/narrate.ts';
-import { checkScenario } from '../../../../src/simulation/scenarios/schema.ts';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../../../src/worlds/distribution/play.ts';
-import { world } from '../../../../src/worlds/distribution/world.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { narrate } from '#runs/analysis/narrate.ts';
+import { catalogue } from '#worlds/load-balancing/play.ts';
+import { world } from '#worlds/load-balancing/world.ts';
 import { findFalseCaptions } from '../../../laws/claims/findFalseCaptions.ts';
 
 const TEXT = 'The workers could handle the new jobs, but the retries overload them.';

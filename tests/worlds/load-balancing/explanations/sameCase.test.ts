@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { explain } from '../../../../src/analysis/explain.ts';
-import type { WhySubject } from '../../../../src/narration/why.ts';
-import { msToMicros } from '../../../../src/simulation/kernel/time.ts';
-import { world } from '../../../../src/worlds/distribution/world.ts';
+import type { WhySubject } from '#engine/narration/why.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { explain } from '#runs/analysis/explain.ts';
+import { world } from '#worlds/load-balancing/world.ts';
 import { loadCase } from '../../../support/fixes.ts';
 
 const PLAYGROUND = 's=sandbox-uneven&r=1&until=30000';

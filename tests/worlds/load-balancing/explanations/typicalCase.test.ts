@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { recordRun } from '../../../../src/analysis/record.ts';
-import { plainText } from '../../../../src/narration/wording.ts';
-import { getAutoscalerProps } from '../../../../src/worlds/distribution/picture/autoscalerGauge.ts';
-import { openLink } from '../../../forks/support.ts';
+import { plainText } from '#engine/narration/wording.ts';
+import { recordRun } from '#runs/analysis/record.ts';
+import { getAutoscalerProps } from '#worlds/load-balancing/picture/autoscalerGauge.ts';
+import { openLink } from '../../../runs/forks/support.ts';
 
 const open = (actions: string, ms: number) => openLink(`#/play?s=sandbox-overload&r=7&do=${actions}&t=${ms}&e=7`);
 

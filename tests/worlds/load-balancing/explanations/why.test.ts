@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { explain } from '../../../../src/analysis/explain.ts';
-import { type Answer, formatAnswer, type WhySubject } from '../../../../src/narration/why.ts';
-import { msToMicros } from '../../../../src/simulation/kernel/time.ts';
-import type { Scenario, SideName } from '../../../../src/simulation/scenarios/types.ts';
-import { world as distribution } from '../../../../src/worlds/distribution/world.ts';
-import { catalogue } from '../../../../src/worlds/registry/library.ts';
+import { type Answer, formatAnswer, type WhySubject } from '#engine/narration/why.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Scenario, SideName } from '#engine/simulation/scenarios/types.ts';
+import { explain } from '#runs/analysis/explain.ts';
+import { world as distribution } from '#worlds/load-balancing/world.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
 const complete = (id: string): Scenario => catalogue.presets.find(({ preset }) => preset === id)!;
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { world } from '../../../../src/worlds/distribution/world.ts';
+import { world } from '#worlds/load-balancing/world.ts';
 import { askWhyAtEnd, type RunOptions } from '../../../support/askWhyAtEnd.ts';
 
 const ask = (run: RunOptions, subject: number | string) => askWhyAtEnd(world, run, subject);

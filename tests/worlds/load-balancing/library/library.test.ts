@@ -1,4 +1,4 @@
-import { library as distributionLibrary } from '../../../../src/worlds/distribution/library/index.ts';
+import { library as distributionLibrary } from '#worlds/load-balancing/library/index.ts';
 import { testLibrary } from '../../../support/testLibrary.ts';
 
 testLibrary(distributionLibrary);

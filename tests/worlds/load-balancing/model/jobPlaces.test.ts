@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { startRun } from '../../../../src/analysis/run.ts';
-import { getWorld } from '../../../../src/worlds/registry/worlds.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { play } from '../../../support/play.ts';
 
 const world = getWorld('distribution')!;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { startRun } from '../../../../src/analysis/run.ts';
-import { getSideScenario } from '../../../../src/simulation/scenarios/compare.ts';
-import { catalogue } from '../../../../src/worlds/registry/library.ts';
-import { getWorld } from '../../../../src/worlds/registry/worlds.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 test('the metrics that count a retried job again say that they count attempts', () => {
   const world = getWorld('distribution')!;

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { explain } from '../../../../src/analysis/explain.ts';
-import { recordRunCached } from '../../../../src/analysis/recordRunCached.ts';
-import { catalogue } from '../../../../src/worlds/registry/library.ts';
-import { getWorld } from '../../../../src/worlds/registry/worlds.ts';
+import { explain } from '#runs/analysis/explain.ts';
+import { recordRunCached } from '#runs/analysis/recordRunCached.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 const world = getWorld('distribution')!;
 const preset = catalogue.presets.find(({ preset }) => preset === 'broken-worker')!;

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { ScenarioEntry } from '../../../../src/simulation/scenarios/types.ts';
-import { policies } from '../../../../src/worlds/distribution/model/protocol/index.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { policies } from '#worlds/load-balancing/model/protocol/index.ts';
 import { DistributionRun } from '../../../support/distribution.ts';
 
 const JOB_COUNT = 30;

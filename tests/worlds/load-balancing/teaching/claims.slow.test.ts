@@ -1,15 +1,15 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { runScenario } from '../../../../src/analysis/run.ts';
-import { createGoalScenario } from '../../../../src/curriculum/challenge.ts';
-import { getOptionRuns } from '../../../../src/features/lessons/choiceRuns.ts';
-import { playToVerdict } from '../../../../src/features/session/playToVerdict.ts';
-import { getSideScenario } from '../../../../src/simulation/scenarios/compare.ts';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import { loadCatalogue } from '../../../../src/state/catalogues.ts';
-import { challenge } from '../../../../src/worlds/distribution/teaching/challenge.ts';
-import { avoidABrokenWorker, endARetryStorm } from '../../../../src/worlds/distribution/teaching/choices.ts';
-import { verdicts } from '../../../../src/worlds/distribution/teaching/verdicts.ts';
-import { getPreset, getPresetWorld } from '../../../curriculum/support/library.ts';
+import { createGoalScenario } from '#engine/curriculum/challenge.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { getOptionRuns } from '#page/features/lessons/choiceRuns.ts';
+import { playToVerdict } from '#page/features/session/playToVerdict.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { challenge } from '#worlds/load-balancing/teaching/challenge.ts';
+import { avoidABrokenWorker, endARetryStorm } from '#worlds/load-balancing/teaching/choices.ts';
+import { verdicts } from '#worlds/load-balancing/teaching/verdicts.ts';
+import { getPreset, getPresetWorld } from '../../../engine/curriculum/support/library.ts';
 
 type Changes = Partial<Pick<Scenario, 'parameters' | 'script'>>;
 

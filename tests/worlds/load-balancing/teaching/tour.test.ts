@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { getProcess, getProcesses } from '../../../../src/simulation/kernel/processLookup.ts';
-import { migrateBeatId } from '../../../../src/simulation/scenarios/migrations/tourBeats.ts';
-import { DISPATCHER, type Job } from '../../../../src/worlds/distribution/model/protocol/index.ts';
-import { getHeldJobs } from '../../../../src/worlds/distribution/model/protocol/worker.ts';
-import type { Distribution } from '../../../../src/worlds/distribution/model/types.ts';
-import { createJobAppearanceGetter } from '../../../../src/worlds/distribution/picture/laneProps.ts';
-import { tour } from '../../../../src/worlds/distribution/teaching/tour/tour.ts';
+import { getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import { migrateBeatId } from '#engine/simulation/scenarios/migrations/tourBeats.ts';
+import { DISPATCHER, type Job } from '#worlds/load-balancing/model/protocol/index.ts';
+import { getHeldJobs } from '#worlds/load-balancing/model/protocol/worker.ts';
+import type { Distribution } from '#worlds/load-balancing/model/types.ts';
+import { createJobAppearanceGetter } from '#worlds/load-balancing/picture/laneProps.ts';
+import { tour } from '#worlds/load-balancing/teaching/tour/tour.ts';
 import { type Evidence, testTour } from '../../../support/tours.ts';
 
 type Run = Evidence<Distribution>;

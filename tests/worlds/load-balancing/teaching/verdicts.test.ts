@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { getVerdictCode } from '../../../../src/curriculum/verdict.ts';
-import { verdicts } from '../../../../src/worlds/distribution/teaching/verdicts.ts';
+import { getVerdictCode } from '#engine/curriculum/verdict.ts';
+import { verdicts } from '#worlds/load-balancing/teaching/verdicts.ts';
 
 test.each([
   { earlier: 'be-the-dispatcher', later: 'one-slow-worker' },

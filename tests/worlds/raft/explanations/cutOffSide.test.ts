@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { explain } from '../../../../src/analysis/explain.ts';
-import { msToMicros } from '../../../../src/simulation/kernel/time.ts';
-import { world } from '../../../../src/worlds/replicated-queue/world.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { explain } from '#runs/analysis/explain.ts';
+import { world } from '#worlds/raft/world.ts';
 import { loadCase } from '../../../support/fixes.ts';
 
 function askWhy(link: string) {

@@ -1,18 +1,14 @@
 import { expect, test } from 'vitest';
-import { startRun } from '../../../../src/analysis/run.ts';
-import { msToMicros } from '../../../../src/simulation/kernel/time.ts';
-import { getDefaultParameters } from '../../../../src/simulation/scenarios/parameters.ts';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import {
-  type Election,
-  isCounted,
-  type VoterLine,
-} from '../../../../src/worlds/replicated-queue/explanations/electionCard/election.ts';
-import { ElectionReader } from '../../../../src/worlds/replicated-queue/explanations/electionCard/electionReader.ts';
-import { chaosRaft } from '../../../../src/worlds/replicated-queue/library/chaosRaft.ts';
-import type { Server } from '../../../../src/worlds/replicated-queue/model/protocol/server.ts';
-import type { RaftTraceEntry, RaftView } from '../../../../src/worlds/replicated-queue/model/types.ts';
-import { world } from '../../../../src/worlds/replicated-queue/world.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { type Election, isCounted, type VoterLine } from '#worlds/raft/explanations/electionCard/election.ts';
+import { ElectionReader } from '#worlds/raft/explanations/electionCard/electionReader.ts';
+import { chaosRaft } from '#worlds/raft/library/chaosRaft.ts';
+import type { Server } from '#worlds/raft/model/protocol/server.ts';
+import type { RaftTraceEntry, RaftView } from '#worlds/raft/model/types.ts';
+import { world } from '#worlds/raft/world.ts';
 import { randomClusterParameters } from '../../../support/raftChaos.ts';
 
 const SEEDS = 30;

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { startRun } from '../../../../src/analysis/run.ts';
-import type { Command } from '../../../../src/simulation/kernel/types.ts';
-import { ElectionReader } from '../../../../src/worlds/replicated-queue/explanations/electionCard/electionReader.ts';
-import type { RaftTraceEntry, RaftView } from '../../../../src/worlds/replicated-queue/model/types.ts';
-import { world } from '../../../../src/worlds/replicated-queue/world.ts';
+import type { Command } from '#engine/simulation/kernel/types.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { ElectionReader } from '#worlds/raft/explanations/electionCard/electionReader.ts';
+import type { RaftTraceEntry, RaftView } from '#worlds/raft/model/types.ts';
+import { world } from '#worlds/raft/world.ts';
 import { getPlaygroundPreset } from '../../../support/playground/driver.ts';
 
 /** Freezes a follower of a healthy cluster, kills the leader, and runs until the first election has ended. */

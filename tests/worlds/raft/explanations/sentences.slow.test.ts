@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { library as replicatedQueueLibrary } from '../../../../src/worlds/replicated-queue/library/index.ts';
-import type { RaftTraceEntry } from '../../../../src/worlds/replicated-queue/model/types.ts';
-import { world } from '../../../../src/worlds/replicated-queue/world.ts';
+import { library as replicatedQueueLibrary } from '#worlds/raft/library/index.ts';
+import type { RaftTraceEntry } from '#worlds/raft/model/types.ts';
+import { world } from '#worlds/raft/world.ts';
 import { CheckedRun } from '../../../support/checkedRun.ts';
 
 /** Every fact kind that servers, clients and workers emit. */

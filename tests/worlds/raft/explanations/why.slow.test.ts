@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { explain } from '../../../../src/analysis/explain.ts';
-import { recordRunCached } from '../../../../src/analysis/recordRunCached.ts';
-import { type Answer, formatAnswer, type WhySubject } from '../../../../src/narration/why.ts';
-import { msToMicros } from '../../../../src/simulation/kernel/time.ts';
-import type { Parameters, TraceEntry } from '../../../../src/simulation/kernel/types.ts';
-import type { RecordedRule } from '../../../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../../../src/worlds/replicated-queue/play.ts';
+import { type Answer, formatAnswer, type WhySubject } from '#engine/narration/why.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Parameters, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { RecordedRule } from '#engine/simulation/scenarios/types.ts';
+import { explain } from '#runs/analysis/explain.ts';
+import { recordRunCached } from '#runs/analysis/recordRunCached.ts';
+import { catalogue } from '#worlds/raft/play.ts';
 
 const world = catalogue.worlds[0]!;
 
@@ -163,7 +163,7 @@ describe('why an invariant is violated', () => {
 
   /**
    * Each Raft rule, a run with it switched off, and the invariant that is violated
-   * (`src/worlds/replicated-queue/README.md`).
+   * (`src/worlds/raft/README.md`).
    */
   it.each<Row>([
     { rule: 'commitsOwnTermOnly', promise: 'committedNeverRewritten', id: 'figure-8' },

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { recordRunCached } from '../../../../src/analysis/recordRunCached.ts';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import { getWorld } from '../../../../src/worlds/registry/worlds.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { recordRunCached } from '#runs/analysis/recordRunCached.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { askWhy, createScenario } from '../../../support/askWhy.ts';
 
 const create = (parameters: Scenario['parameters'], ...script: Scenario['script']) =>

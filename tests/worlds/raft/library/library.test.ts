@@ -1,10 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { library as replicatedQueueLibrary } from '../../../../src/worlds/replicated-queue/library/index.ts';
-import {
-  killTheLeader,
-  killTheLeaderNoPreVote,
-} from '../../../../src/worlds/replicated-queue/library/killTheLeader.ts';
-import { snapshot } from '../../../../src/worlds/replicated-queue/library/snapshot.ts';
+import { library as replicatedQueueLibrary } from '#worlds/raft/library/index.ts';
+import { killTheLeader, killTheLeaderNoPreVote } from '#worlds/raft/library/killTheLeader.ts';
+import { snapshot } from '#worlds/raft/library/snapshot.ts';
 import { CheckedRun } from '../../../support/checkedRun.ts';
 import { measureFailoverTimes } from '../../../support/failoverTimes.ts';
 import { testAnswer, testLibrary } from '../../../support/testLibrary.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { verdicts } from '../../../../src/worlds/replicated-queue/outcome.ts';
+import { verdicts } from '#worlds/raft/outcome.ts';
 import { askWhy } from '../../../support/askWhy.ts';
 import { diagnose, loadCase } from '../../../support/fixes.ts';
 import { play } from '../../../support/play.ts';

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { answerQuestion, getOpenQuestion } from '../../../../src/playback/openQuestion.ts';
-import { createSession, type Session } from '../../../../src/playback/session.ts';
-import { readLink, writeLink } from '../../../../src/simulation/scenarios/link.ts';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../../../src/worlds/registry/library.ts';
-import { getWorld } from '../../../../src/worlds/registry/worlds.ts';
-import { twoElections } from '../../../../src/worlds/replicated-queue/library/twoElections.ts';
-import type { CastVoteQuestion } from '../../../../src/worlds/replicated-queue/model/protocol/rules.ts';
-import { getDefaultVote } from '../../../../src/worlds/replicated-queue/picture/votes.ts';
+import { readLink, writeLink } from '#engine/simulation/scenarios/link.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { answerQuestion, getOpenQuestion } from '#runs/playback/openQuestion.ts';
+import { createSession, type Session } from '#runs/playback/session.ts';
+import { twoElections } from '#worlds/raft/library/twoElections.ts';
+import type { CastVoteQuestion } from '#worlds/raft/model/protocol/rules.ts';
+import { getDefaultVote } from '#worlds/raft/picture/votes.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 
 const world = getWorld('replicated-queue')!;
 const election = catalogue.presets.find(({ preset }) => preset === twoElections.preset)!;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Server } from '../../../../src/worlds/replicated-queue/model/protocol/index.ts';
+import type { Server } from '#worlds/raft/model/protocol/index.ts';
 import { RaftCheckerHarness } from '../../../support/raftCheckerHarness.ts';
 import {
   disk,

@@ -1,16 +1,16 @@
 import { describe, expect, it, test } from 'vitest';
-import { microsToMs } from '../../../../src/simulation/kernel/index.ts';
-import type { Message } from '../../../../src/simulation/kernel/types.ts';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import { capConsistent } from '../../../../src/worlds/replicated-queue/library/cap.ts';
-import { killTheLeaderScripted } from '../../../../src/worlds/replicated-queue/library/killTheLeader.ts';
-import { membership } from '../../../../src/worlds/replicated-queue/library/membership.ts';
-import { minorityWrites } from '../../../../src/worlds/replicated-queue/library/minorityWrites.ts';
-import { partition32 } from '../../../../src/worlds/replicated-queue/library/partition32.ts';
-import { atLeastOnce } from '../../../../src/worlds/replicated-queue/library/threeLosses.ts';
-import { transfer } from '../../../../src/worlds/replicated-queue/library/transfer.ts';
-import { replicatedQueueMetric } from '../../../../src/worlds/replicated-queue/model/metrics/index.ts';
-import type { ReplicatedQueueTotals } from '../../../../src/worlds/replicated-queue/model/metrics/totals.ts';
+import { microsToMs } from '#engine/simulation/kernel/index.ts';
+import type { Message } from '#engine/simulation/kernel/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { capConsistent } from '#worlds/raft/library/cap.ts';
+import { killTheLeaderScripted } from '#worlds/raft/library/killTheLeader.ts';
+import { membership } from '#worlds/raft/library/membership.ts';
+import { minorityWrites } from '#worlds/raft/library/minorityWrites.ts';
+import { partition32 } from '#worlds/raft/library/partition32.ts';
+import { atLeastOnce } from '#worlds/raft/library/threeLosses.ts';
+import { transfer } from '#worlds/raft/library/transfer.ts';
+import { replicatedQueueMetric } from '#worlds/raft/model/metrics/index.ts';
+import type { ReplicatedQueueTotals } from '#worlds/raft/model/metrics/totals.ts';
 import { CheckedRun } from '../../../support/checkedRun.ts';
 
 const ms = (entry: { readonly atMicros: number }) => microsToMs(entry.atMicros);

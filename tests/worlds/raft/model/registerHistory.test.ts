@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { getHistoryVerdict } from '../../../../src/simulation/invariants/linearizability/index.ts';
-import { linearizable } from '../../../../src/worlds/replicated-queue/model/invariants/linearizable.ts';
+import { getHistoryVerdict } from '#engine/simulation/invariants/linearizability/index.ts';
+import { linearizable } from '#worlds/raft/model/invariants/linearizable.ts';
 import { createRandom } from '../../../support/playground/randomAction.ts';
 
 /** `a:w1` and `a:r` begin request a. `a:1` answers it with a value, `a:ok` without one, and `a:?` gives it up. */

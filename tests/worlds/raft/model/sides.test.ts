@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { getClientSides } from '../../../../src/worlds/replicated-queue/model/metrics/sides.ts';
+import { getClientSides } from '#worlds/raft/model/metrics/sides.ts';
 
 test.each([
   ['server-1 client-1 client-2', 'server-2 server-3', 'small'],

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { createShapeAnimator } from '../../../../src/features/stage/shapeAnimator.ts';
-import type { Scene } from '../../../../src/scene/scene.ts';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import { findCutOffText, findLayoutProblems } from '../../../scene/layoutProblems.ts';
-import { createViewport, getPreset, getTexts, LAPTOP, runTo, SCREENS } from '../../../scene/support.ts';
+import type { Scene } from '#engine/scene/scene.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { createShapeAnimator } from '#page/features/stage/shapeAnimator.ts';
+import { findCutOffText, findLayoutProblems } from '../../../engine/scene/layoutProblems.ts';
+import { createViewport, getPreset, getTexts, LAPTOP, runTo, SCREENS } from '../../../engine/scene/support.ts';
 
 const PLAYGROUND_PHONE = { ...createViewport(390, 292), isPhone: true, isUpright: true };
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { MetricValue } from '../../../../src/simulation/metrics/metric.ts';
-import type { ReplicatedQueueMetricId } from '../../../../src/worlds/replicated-queue/model/metrics/index.ts';
-import { formatReplicatedQueueHeadline } from '../../../../src/worlds/replicated-queue/picture/headlines.ts';
+import type { MetricValue } from '#engine/simulation/metrics/metric.ts';
+import type { ReplicatedQueueMetricId } from '#worlds/raft/model/metrics/index.ts';
+import { formatReplicatedQueueHeadline } from '#worlds/raft/picture/headlines.ts';
 
 const figures = (values: { readonly [id in ReplicatedQueueMetricId]?: number }) =>
   new Map(Object.entries(values).map(([id, value]) => [id as ReplicatedQueueMetricId, { id, value } as MetricValue]));

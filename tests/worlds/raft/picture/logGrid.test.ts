@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { figure7 } from '../../../../src/worlds/replicated-queue/library/figure7.ts';
-import type { RaftDisk, Server } from '../../../../src/worlds/replicated-queue/model/protocol/index.ts';
-import type { RaftView } from '../../../../src/worlds/replicated-queue/model/types.ts';
+import { figure7 } from '#worlds/raft/library/figure7.ts';
+import type { RaftDisk, Server } from '#worlds/raft/model/protocol/index.ts';
+import type { RaftView } from '#worlds/raft/model/types.ts';
 import {
   buildLogGrid,
   type DiscardWindow,
   type LogGrid,
   type LogRow,
   planLogGrid,
-} from '../../../../src/worlds/replicated-queue/picture/logGrid.ts';
+} from '#worlds/raft/picture/logGrid.ts';
 import { RaftRun } from '../support/raftRun.ts';
 
 const LEADS = [20, { do: 'elect', target: 'server-1' }] as const;

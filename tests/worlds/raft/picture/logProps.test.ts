@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { msToMicros } from '../../../../src/simulation/kernel/time.ts';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import type { RaftView } from '../../../../src/worlds/replicated-queue/model/types.ts';
-import { getLogsProps } from '../../../../src/worlds/replicated-queue/picture/logProps.ts';
-import { getPreset, runTo } from '../../../scene/support.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { RaftView } from '#worlds/raft/model/types.ts';
+import { getLogsProps } from '#worlds/raft/picture/logProps.ts';
+import { getPreset, runTo } from '../../../engine/scene/support.ts';
 
 const base = getPreset('sandbox-raft');
 const ELECT = { atMs: 20, do: 'elect', target: 'server-1' };

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { findMentions } from '../../../../src/scene/mentions.ts';
-import type { Mark } from '../../../../src/scene/scene.ts';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../../../src/worlds/registry/library.ts';
-import { getWorld } from '../../../../src/worlds/registry/worlds.ts';
-import { getPreset, getTexts, LAPTOP, PHONE, runTo } from '../../../scene/support.ts';
+import { findMentions } from '#engine/scene/mentions.ts';
+import type { Mark } from '#engine/scene/scene.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { getPreset, getTexts, LAPTOP, PHONE, runTo } from '../../../engine/scene/support.ts';
 import { getNarration } from '../../../support/sharedRuns.ts';
 
 const withCrash = (scenario: Scenario, atMs: number): Scenario => ({

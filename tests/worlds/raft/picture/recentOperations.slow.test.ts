@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { MAX_RECENT_OPERATIONS } from '../../../../src/worlds/replicated-queue/model/metrics/operations.ts';
+import { MAX_RECENT_OPERATIONS } from '#worlds/raft/model/metrics/operations.ts';
 import { RaftRun } from '../support/raftRun.ts';
 
 const LEADS = [20, { do: 'elect', target: 'server-1' }] as const;

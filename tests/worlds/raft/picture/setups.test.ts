@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { openLink, readScore } from '../../../forks/support.ts';
+import { openLink, readScore } from '../../../runs/forks/support.ts';
 import { openPlayground } from '../../../support/playground/driver.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;

@@ -1,17 +1,17 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { layoutTimelineBands } from '../../../../src/scene/charts/timelineBands.ts';
-import { createSimulation } from '../../../../src/simulation/kernel/simulation.ts';
-import { msToMicros } from '../../../../src/simulation/kernel/time.ts';
-import type { Command, TraceEntry } from '../../../../src/simulation/kernel/types.ts';
-import { faultPeriodsMetric } from '../../../../src/simulation/metrics/faultPeriods.ts';
-import type { FaultTimeline } from '../../../../src/simulation/metrics/faultTimeline.ts';
-import type { LeadershipTimeline } from '../../../../src/simulation/metrics/leadershipTimeline.ts';
-import { getDefaultParameters } from '../../../../src/simulation/scenarios/parameters.ts';
-import { getLeaderStatus } from '../../../../src/worlds/replicated-queue/model/metrics/leaderStatus.ts';
-import { termTimeline } from '../../../../src/worlds/replicated-queue/model/metrics/termTimeline.ts';
-import type { RaftView } from '../../../../src/worlds/replicated-queue/model/types.ts';
-import { world as replicatedQueue } from '../../../../src/worlds/replicated-queue/world.ts';
+import { layoutTimelineBands } from '#engine/scene/charts/timelineBands.ts';
+import { createSimulation } from '#engine/simulation/kernel/simulation.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Command, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { faultPeriodsMetric } from '#engine/simulation/metrics/faultPeriods.ts';
+import type { FaultTimeline } from '#engine/simulation/metrics/faultTimeline.ts';
+import type { LeadershipTimeline } from '#engine/simulation/metrics/leadershipTimeline.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import { getLeaderStatus } from '#worlds/raft/model/metrics/leaderStatus.ts';
+import { termTimeline } from '#worlds/raft/model/metrics/termTimeline.ts';
+import type { RaftView } from '#worlds/raft/model/types.ts';
+import { world as replicatedQueue } from '#worlds/raft/world.ts';
 
 function recordTimeline(seed: number, script: readonly (readonly [number, Command])[]) {
   const entries: TraceEntry[] = [];

@@ -1,16 +1,16 @@
-import { createSimulation } from '../../../../src/simulation/kernel/simulation.ts';
-import { msToMicros } from '../../../../src/simulation/kernel/time.ts';
-import type { Command, Json, Micros, Parameters, TraceEntry } from '../../../../src/simulation/kernel/types.ts';
-import { getDefaultParameters } from '../../../../src/simulation/scenarios/parameters.ts';
-import { type Discard, recentDiscards } from '../../../../src/worlds/replicated-queue/model/metrics/discards.ts';
+import { createSimulation } from '#engine/simulation/kernel/simulation.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Command, Json, Micros, Parameters, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import { type Discard, recentDiscards } from '#worlds/raft/model/metrics/discards.ts';
 import {
   type ClientOperation,
   operationsInOrder,
   type RecentOperations,
   recentOperations,
-} from '../../../../src/worlds/replicated-queue/model/metrics/operations.ts';
-import type { RaftView } from '../../../../src/worlds/replicated-queue/model/types.ts';
-import { world as replicatedQueue } from '../../../../src/worlds/replicated-queue/world.ts';
+} from '#worlds/raft/model/metrics/operations.ts';
+import type { RaftView } from '#worlds/raft/model/types.ts';
+import { world as replicatedQueue } from '#worlds/raft/world.ts';
 
 /** A run of the real replicated queue that a test can stop at any instant. Script entries are [atMs, command]. */
 export class RaftRun {

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { runScenario } from '../../../../src/analysis/run.ts';
-import { formatDuration } from '../../../../src/format/duration.ts';
-import { drawResult } from '../../../../src/scene/result/drawResult.ts';
-import type { ResultFact } from '../../../../src/scene/result/fact.ts';
-import { isFactEntry, readFacts } from '../../../../src/scene/result/readFacts.ts';
-import type { TraceEntry } from '../../../../src/simulation/kernel/types.ts';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import { sumBy } from '../../../../src/utils/math.ts';
-import { catalogue } from '../../../../src/worlds/registry/library.ts';
-import type { MetricId } from '../../../../src/worlds/registry/metricIds.ts';
-import { facts as raftFacts } from '../../../../src/worlds/replicated-queue/explanations/result/index.ts';
-import { world } from '../../../../src/worlds/replicated-queue/world.ts';
+import { formatDuration } from '#common/format/duration.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { drawResult } from '#engine/scene/result/drawResult.ts';
+import type { ResultFact } from '#engine/scene/result/fact.ts';
+import { isFactEntry, readFacts } from '#engine/scene/result/readFacts.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { facts as raftFacts } from '#worlds/raft/explanations/result/index.ts';
+import { world } from '#worlds/raft/world.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import type { MetricId } from '#worlds/registry/metricIds.ts';
 import { randomClusterParameters } from '../../../support/raftChaos.ts';
 import { getPreset, getStill } from '../../../support/stills.ts';
 

@@ -1,18 +1,14 @@
 import { beforeAll, expect, test } from 'vitest';
-import { getWrongFixScenario } from '../../../../src/features/lessons/stepRun.ts';
-import { playToVerdict } from '../../../../src/features/session/playToVerdict.ts';
-import { msToMicros } from '../../../../src/simulation/kernel/time.ts';
-import { loadCatalogue } from '../../../../src/state/catalogues.ts';
-import { doEachJobOnce } from '../../../../src/worlds/replicated-queue/teaching/choices.ts';
-import {
-  duplicateAJob,
-  readAnOldValue,
-  stopTheCluster,
-} from '../../../../src/worlds/replicated-queue/teaching/goals.ts';
-import { world } from '../../../../src/worlds/replicated-queue/world.ts';
-import type { Press } from '../../../curriculum/support/goalAttempts.ts';
-import { getPreset, getPresetWorld } from '../../../curriculum/support/library.ts';
-import { playGoal } from '../../../curriculum/support/playGoal.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { getWrongFixScenario } from '#page/features/lessons/stepRun.ts';
+import { playToVerdict } from '#page/features/session/playToVerdict.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { doEachJobOnce } from '#worlds/raft/teaching/choices.ts';
+import { duplicateAJob, readAnOldValue, stopTheCluster } from '#worlds/raft/teaching/goals.ts';
+import { world } from '#worlds/raft/world.ts';
+import type { Press } from '../../../engine/curriculum/support/goalAttempts.ts';
+import { getPreset, getPresetWorld } from '../../../engine/curriculum/support/library.ts';
+import { playGoal } from '../../../engine/curriculum/support/playGoal.ts';
 
 beforeAll(() => loadCatalogue(world.id));
 

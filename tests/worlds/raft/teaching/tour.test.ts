@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { getProcess, getProcesses } from '../../../../src/simulation/kernel/processLookup.ts';
-import { migrateBeatId } from '../../../../src/simulation/scenarios/migrations/tourBeats.ts';
-import { openBeat } from '../../../../src/tours/path.ts';
-import { getTargetName } from '../../../../src/tours/picture.ts';
-import { entriesFrom } from '../../../../src/worlds/replicated-queue/model/protocol/log.ts';
-import type { Operation } from '../../../../src/worlds/replicated-queue/model/protocol/operations.ts';
-import type { ReplicatedQueue } from '../../../../src/worlds/replicated-queue/model/types.ts';
-import { tour } from '../../../../src/worlds/replicated-queue/teaching/tour/tour.ts';
+import { getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import { migrateBeatId } from '#engine/simulation/scenarios/migrations/tourBeats.ts';
+import { openBeat } from '#engine/tours/path.ts';
+import { getTargetName } from '#engine/tours/picture.ts';
+import { entriesFrom } from '#worlds/raft/model/protocol/log.ts';
+import type { Operation } from '#worlds/raft/model/protocol/operations.ts';
+import type { ReplicatedQueue } from '#worlds/raft/model/types.ts';
+import { tour } from '#worlds/raft/teaching/tour/tour.ts';
 import { type Evidence, testTour } from '../../../support/tours.ts';
 
 type Run = Evidence<ReplicatedQueue>;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { narrate } from '../../../../src/analysis/narrate.ts';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../../../src/worlds/registry/library.ts';
-import { world } from '../../../../src/worlds/shared-state/world.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { narrate } from '#runs/analysis/narrate.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { world } from '#worlds/shared-state/world.ts';
 import { findFalseCaptions } from '../../../laws/claims/findFalseCaptions.ts';
 
 const getPreset = (id: string): Scenario => catalogue.presets.find(({ preset }) => preset === id)!;

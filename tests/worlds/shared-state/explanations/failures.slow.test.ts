@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { plainText } from '../../../../src/narration/wording.ts';
+import { plainText } from '#engine/narration/wording.ts';
 import { diagnose, loadCase } from '../../../support/fixes.ts';
 import { testFailures } from '../../../support/testFailures.ts';
 

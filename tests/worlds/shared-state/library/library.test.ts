@@ -1,4 +1,4 @@
-import { library } from '../../../../src/worlds/shared-state/library/index.ts';
+import { library } from '#worlds/shared-state/library/index.ts';
 import { testLibrary } from '../../../support/testLibrary.ts';
 
 testLibrary(library);

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { getAvailableActions } from '../../../../src/features/details/Actions/availableActions.ts';
-import { getStageActions } from '../../../../src/simulation/scenarios/stageActions.ts';
-import { catalogue } from '../../../../src/worlds/shared-state/play.ts';
-import { world } from '../../../../src/worlds/shared-state/world.ts';
+import { getStageActions } from '#engine/simulation/scenarios/stageActions.ts';
+import { getAvailableActions } from '#page/features/details/Actions/availableActions.ts';
+import { catalogue } from '#worlds/shared-state/play.ts';
+import { world } from '#worlds/shared-state/world.ts';
 import { WorldRun } from '../../../support/worldRun.ts';
 
 it.each([

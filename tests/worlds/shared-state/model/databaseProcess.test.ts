@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { createSimulation, msToMicros } from '../../../../src/simulation/kernel/index.ts';
-import type { Command, Message, Process } from '../../../../src/simulation/kernel/types.ts';
-import { getDefaultParameters } from '../../../../src/simulation/scenarios/parameters.ts';
-import { database } from '../../../../src/worlds/shared-state/model/protocol/database.machine.ts';
-import { getDatabase } from '../../../../src/worlds/shared-state/model/queries.ts';
-import type { TableName } from '../../../../src/worlds/shared-state/model/sql/statement.ts';
-import { getRow } from '../../../../src/worlds/shared-state/model/sql/tables.ts';
-import type { View } from '../../../../src/worlds/shared-state/model/types.ts';
-import { world } from '../../../../src/worlds/shared-state/world.ts';
+import { createSimulation, msToMicros } from '#engine/simulation/kernel/index.ts';
+import type { Command, Message, Process } from '#engine/simulation/kernel/types.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import { database } from '#worlds/shared-state/model/protocol/database.machine.ts';
+import { getDatabase } from '#worlds/shared-state/model/queries.ts';
+import type { TableName } from '#worlds/shared-state/model/sql/statement.ts';
+import { getRow } from '#worlds/shared-state/model/sql/tables.ts';
+import type { View } from '#worlds/shared-state/model/types.ts';
+import { world } from '#worlds/shared-state/world.ts';
 
 /* The first four tests repeat what PostgreSQL 15.18 did when a client was killed or frozen. */
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { ScenarioEntry } from '../../../../src/simulation/scenarios/types.ts';
-import { playgrounds } from '../../../../src/worlds/shared-state/picture/playground.ts';
-import { world } from '../../../../src/worlds/shared-state/world.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { playgrounds } from '#worlds/shared-state/picture/playground.ts';
+import { world } from '#worlds/shared-state/world.ts';
 import { diagnose, loadCase } from '../../../support/fixes.ts';
 import { WorldRun } from '../../../support/worldRun.ts';
 

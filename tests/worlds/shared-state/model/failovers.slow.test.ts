@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { ScenarioEntry } from '../../../../src/simulation/scenarios/types.ts';
-import { world } from '../../../../src/worlds/shared-state/world.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { world } from '#worlds/shared-state/world.ts';
 import { lawOptions } from '../../../support/generatedScenario.ts';
 import { WorldRun } from '../../../support/worldRun.ts';
 

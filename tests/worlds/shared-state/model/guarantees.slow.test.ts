@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { getDefaultParameters } from '../../../../src/simulation/scenarios/parameters.ts';
-import type { ScenarioEntry } from '../../../../src/simulation/scenarios/types.ts';
-import type { Params } from '../../../../src/worlds/shared-state/model/parameters.ts';
-import { world } from '../../../../src/worlds/shared-state/world.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import type { Params } from '#worlds/shared-state/model/parameters.ts';
+import { world } from '#worlds/shared-state/world.ts';
 import { lawOptions } from '../../../support/generatedScenario.ts';
 import { WorldRun } from '../../../support/worldRun.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { world } from '../../../../src/worlds/shared-state/world.ts';
+import { world } from '#worlds/shared-state/world.ts';
 import { WorldRun } from '../../../support/worldRun.ts';
 
 const CRON = { task: 'schedule', scheduling: 'uniqueKey', itemCount: 1 } as const;

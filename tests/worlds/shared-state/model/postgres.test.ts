@@ -1,11 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { execute, openDatabase } from '../../../../src/worlds/shared-state/model/sql/execute.ts';
-import type {
-  Assignments,
-  Columns,
-  Statement,
-  TableName,
-} from '../../../../src/worlds/shared-state/model/sql/statement.ts';
+import { execute, openDatabase } from '#worlds/shared-state/model/sql/execute.ts';
+import type { Assignments, Columns, Statement, TableName } from '#worlds/shared-state/model/sql/statement.ts';
 
 /* Every expected value was observed on PostgreSQL 15.18. A to D are connections. */
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { AppData } from '../../../../src/worlds/shared-state/model/protocol/app.ts';
-import { world } from '../../../../src/worlds/shared-state/world.ts';
+import type { AppData } from '#worlds/shared-state/model/protocol/app.ts';
+import { world } from '#worlds/shared-state/world.ts';
 import { WorldRun } from '../../../support/worldRun.ts';
 
 const setClaimingAt = (atMs: number, value: string) => ({ atMs, do: 'set', parameter: 'claiming', value });

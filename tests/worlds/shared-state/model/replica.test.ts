@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { getAvailableActions } from '../../../../src/features/details/Actions/availableActions.ts';
-import { getNodeActions } from '../../../../src/features/stage/menu/nodeActions.ts';
-import type { ScenarioEntry } from '../../../../src/simulation/scenarios/types.ts';
-import { world } from '../../../../src/worlds/shared-state/world.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { getAvailableActions } from '#page/features/details/Actions/availableActions.ts';
+import { getNodeActions } from '#page/features/stage/menu/nodeActions.ts';
+import { world } from '#worlds/shared-state/world.ts';
 import { WorldRun } from '../../../support/worldRun.ts';
 
 const onDatabase = (atMs: number, ...verbs: string[]) => verbs.map((verb) => ({ atMs, do: verb, target: 'database' }));

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { ScenarioEntry } from '../../../../src/simulation/scenarios/types.ts';
-import { world } from '../../../../src/worlds/shared-state/world.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { world } from '#worlds/shared-state/world.ts';
 import { WorldRun } from '../../../support/worldRun.ts';
 
 const runWith = (settings: object, script: ScenarioEntry[] = []) =>

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { INITIAL_TABLES } from '../../../../src/worlds/shared-state/model/protocol/database.ts';
-import { routeRead } from '../../../../src/worlds/shared-state/model/protocol/replica.actions.ts';
-import { execute, openDatabase } from '../../../../src/worlds/shared-state/model/sql/execute.ts';
+import { INITIAL_TABLES } from '#worlds/shared-state/model/protocol/database.ts';
+import { routeRead } from '#worlds/shared-state/model/protocol/replica.actions.ts';
+import { execute, openDatabase } from '#worlds/shared-state/model/sql/execute.ts';
 
 it.each([
   ['behind the session token', 6, 'retried'],

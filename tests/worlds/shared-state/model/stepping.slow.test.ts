@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { playToVerdict } from '../../../../src/features/session/playToVerdict.ts';
-import { loadCatalogue } from '../../../../src/state/catalogues.ts';
-import { differsFromBaseline, isSteppedOn } from '../../../../src/state/scenarioChanges.ts';
-import type { Params } from '../../../../src/worlds/shared-state/model/parameters.ts';
-import { catalogue } from '../../../../src/worlds/shared-state/play.ts';
-import { world } from '../../../../src/worlds/shared-state/world.ts';
+import { playToVerdict } from '#page/features/session/playToVerdict.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { differsFromBaseline, isSteppedOn } from '#page/state/scenarioChanges.ts';
+import type { Params } from '#worlds/shared-state/model/parameters.ts';
+import { catalogue } from '#worlds/shared-state/play.ts';
+import { world } from '#worlds/shared-state/world.ts';
 import { WorldRun } from '../../../support/worldRun.ts';
 
 /** A digit steps that app, and "+" starts another try. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { ScenarioEntry } from '../../../../src/simulation/scenarios/types.ts';
-import { world } from '../../../../src/worlds/shared-state/world.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { world } from '#worlds/shared-state/world.ts';
 import { WorldRun } from '../../../support/worldRun.ts';
 
 const OUTBOX = { task: 'upload', publishing: 'outbox' } as const;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { MetricValue } from '../../../../src/simulation/metrics/metric.ts';
-import type { SharedStateMetricId } from '../../../../src/worlds/shared-state/model/metrics/index.ts';
-import { formatSharedStateHeadline } from '../../../../src/worlds/shared-state/picture/headlines.ts';
+import type { MetricValue } from '#engine/simulation/metrics/metric.ts';
+import type { SharedStateMetricId } from '#worlds/shared-state/model/metrics/index.ts';
+import { formatSharedStateHeadline } from '#worlds/shared-state/picture/headlines.ts';
 
 test('the headline says that its blocked count is of apps, not jobs', () => {
   const metrics = new Map<SharedStateMetricId, MetricValue>([['blocked', { value: 2 } as MetricValue]]);

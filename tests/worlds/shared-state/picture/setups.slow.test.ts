@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { explain } from '../../../../src/analysis/explain.ts';
-import { toPlayground } from '../../../../src/playback/playground.ts';
-import { createSession } from '../../../../src/playback/session.ts';
-import { getWorld } from '../../../../src/worlds/registry/worlds.ts';
-import { askStory, askWhatHelps, readScore } from '../../../forks/support.ts';
+import { explain } from '#runs/analysis/explain.ts';
+import { toPlayground } from '#runs/playback/playground.ts';
+import { createSession } from '#runs/playback/session.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { askStory, askWhatHelps, readScore } from '../../../runs/forks/support.ts';
 import { getPlaygroundPreset, openPlayground, PlaygroundDriver } from '../../../support/playground/driver.ts';
 import { checkStatus } from '../../../support/playground/statusOracle.ts';
 

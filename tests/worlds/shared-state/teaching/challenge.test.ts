@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { runScenario } from '../../../../src/analysis/run.ts';
-import { type ChosenSettings, createGoalScenario } from '../../../../src/curriculum/challenge.ts';
-import { challenge } from '../../../../src/worlds/shared-state/teaching/challenge.ts';
-import { world } from '../../../../src/worlds/shared-state/world.ts';
-import { getPreset } from '../../../curriculum/support/library.ts';
+import { type ChosenSettings, createGoalScenario } from '#engine/curriculum/challenge.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { challenge } from '#worlds/shared-state/teaching/challenge.ts';
+import { world } from '#worlds/shared-state/world.ts';
+import { getPreset } from '../../../engine/curriculum/support/library.ts';
 
 const SOLUTION = { counting: 'atomic', claiming: 'skipLocked', scheduling: 'uniqueKey' };
 

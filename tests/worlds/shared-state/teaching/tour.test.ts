@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { migrateBeatId } from '../../../../src/simulation/scenarios/migrations/tourBeats.ts';
-import { openBeat } from '../../../../src/tours/path.ts';
-import { getNextScreen, type Screen } from '../../../../src/tours/screen.ts';
-import { getApp, getApps, getCommittedLikes, getDatabase } from '../../../../src/worlds/shared-state/model/queries.ts';
-import { getRow } from '../../../../src/worlds/shared-state/model/sql/tables.ts';
-import type { SharedState } from '../../../../src/worlds/shared-state/model/types.ts';
-import { tour } from '../../../../src/worlds/shared-state/teaching/tour/tour.ts';
+import { migrateBeatId } from '#engine/simulation/scenarios/migrations/tourBeats.ts';
+import { openBeat } from '#engine/tours/path.ts';
+import { getNextScreen, type Screen } from '#engine/tours/screen.ts';
+import { getApp, getApps, getCommittedLikes, getDatabase } from '#worlds/shared-state/model/queries.ts';
+import { getRow } from '#worlds/shared-state/model/sql/tables.ts';
+import type { SharedState } from '#worlds/shared-state/model/types.ts';
+import { tour } from '#worlds/shared-state/teaching/tour/tour.ts';
 import { type Evidence, testTour } from '../../../support/tours.ts';
 
 type Run = Evidence<SharedState>;

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { narrate } from '../../../../src/analysis/narrate.ts';
-import { readLink } from '../../../../src/simulation/scenarios/link.ts';
-import { catalogue } from '../../../../src/worlds/registry/library.ts';
-import { getWorld } from '../../../../src/worlds/registry/worlds.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { narrate } from '#runs/analysis/narrate.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { findFalseCaptions } from '../../../laws/claims/findFalseCaptions.ts';
 
 function narrateLink(link: string) {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import { getRoundTripMs } from '../../../../src/worlds/streams/model/parameters.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { getRoundTripMs } from '#worlds/streams/model/parameters.ts';
 import { stretch } from '../../../support/failureLaws.ts';
 import { diagnose, loadCase } from '../../../support/fixes.ts';
 import { testFailures } from '../../../support/testFailures.ts';

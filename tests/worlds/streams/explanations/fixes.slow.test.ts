@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { runScenario } from '../../../../src/analysis/run.ts';
-import type { Fix } from '../../../../src/narration/fix.ts';
-import { plainText } from '../../../../src/narration/wording.ts';
-import { world } from '../../../../src/worlds/streams/world.ts';
+import type { Fix } from '#engine/narration/fix.ts';
+import { plainText } from '#engine/narration/wording.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { world } from '#worlds/streams/world.ts';
 import { diagnose, getFixes, getFixReport, loadCase } from '../../../support/fixes.ts';
 
 const TWICE = 'eachJobTakesEffectOnce';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { getDefaultParameters } from '../../../../src/simulation/scenarios/parameters.ts';
-import { getWorld } from '../../../../src/worlds/registry/worlds.ts';
-import { isOverloaded } from '../../../../src/worlds/streams/explanations/failures/capacity.ts';
-import type { Params } from '../../../../src/worlds/streams/model/parameters.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { isOverloaded } from '#worlds/streams/explanations/failures/capacity.ts';
+import type { Params } from '#worlds/streams/model/parameters.ts';
 
 const DEFAULTS = getDefaultParameters(getWorld('streams')!) as Params;
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { RunHistory } from '../../../../src/narration/runHistory.ts';
-import { formatAnswer, type WhySubject } from '../../../../src/narration/why.ts';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../../../src/worlds/streams/play.ts';
+import type { RunHistory } from '#engine/narration/runHistory.ts';
+import { formatAnswer, type WhySubject } from '#engine/narration/why.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { catalogue } from '#worlds/streams/play.ts';
 import { askAtEnd, recordHistory } from '../../../support/overlappingJobFaults.ts';
 import { runUpTo } from '../../../support/whyParsing.ts';
 import { findFalseClaims } from '../../../support/whyVerifiers.ts';

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import { library } from '../../../../src/worlds/streams/library/index.ts';
-import type { Params } from '../../../../src/worlds/streams/model/parameters.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { library } from '#worlds/streams/library/index.ts';
+import type { Params } from '#worlds/streams/model/parameters.ts';
 import { StreamsRun, type StreamsScript } from '../../../support/streams.ts';
 
 const longBatch: Scenario = JSON.parse(

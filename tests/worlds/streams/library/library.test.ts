@@ -1,4 +1,4 @@
-import { library } from '../../../../src/worlds/streams/library/index.ts';
+import { library } from '#worlds/streams/library/index.ts';
 import { testLibrary } from '../../../support/testLibrary.ts';
 
 testLibrary(library);

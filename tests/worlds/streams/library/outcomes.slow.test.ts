@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Parameters } from '../../../../src/simulation/kernel/types.ts';
-import { library } from '../../../../src/worlds/streams/library/index.ts';
-import { world } from '../../../../src/worlds/streams/world.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import { library } from '#worlds/streams/library/index.ts';
+import { world } from '#worlds/streams/world.ts';
 import { WorldRun } from '../../../support/worldRun.ts';
 
 const getPreset = (id: string) => library.find(({ preset }) => preset === id)!;

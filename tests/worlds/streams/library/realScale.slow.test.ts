@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { narrate } from '../../../../src/analysis/narrate.ts';
-import { recordRun } from '../../../../src/analysis/record.ts';
-import { describeCheckers } from '../../../../src/simulation/invariants/checker.ts';
-import { readScenarioText } from '../../../../src/simulation/scenarios/scenarioFile.ts';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import { formatPartitions } from '../../../../src/worlds/streams/explanations/wording.ts';
-import type { Params } from '../../../../src/worlds/streams/model/parameters.ts';
-import { getCustomers, getPartition } from '../../../../src/worlds/streams/model/protocol/partitioner.ts';
-import { catalogue } from '../../../../src/worlds/streams/play.ts';
-import { world } from '../../../../src/worlds/streams/world.ts';
+import { describeCheckers } from '#engine/simulation/invariants/checker.ts';
+import { readScenarioText } from '#engine/simulation/scenarios/scenarioFile.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { narrate } from '#runs/analysis/narrate.ts';
+import { recordRun } from '#runs/analysis/record.ts';
+import { formatPartitions } from '#worlds/streams/explanations/wording.ts';
+import type { Params } from '#worlds/streams/model/parameters.ts';
+import { getCustomers, getPartition } from '#worlds/streams/model/protocol/partitioner.ts';
+import { catalogue } from '#worlds/streams/play.ts';
+import { world } from '#worlds/streams/world.ts';
 import { range, StreamsRun } from '../../../support/streams.ts';
 
 const MINUTE_MS = 60_000;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { StageAction } from '../../../../src/simulation/scenarios/types.ts';
-import { world } from '../../../../src/worlds/streams/world.ts';
+import type { StageAction } from '#engine/simulation/scenarios/types.ts';
+import { world } from '#worlds/streams/world.ts';
 import { WorldRun } from '../../../support/worldRun.ts';
 
 const actions: readonly StageAction[] = world.actions;

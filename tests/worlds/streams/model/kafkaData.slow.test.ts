@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type Assignment, assignors } from '../../../../src/worlds/streams/model/protocol/assignors.ts';
-import { getPartition, murmur2 } from '../../../../src/worlds/streams/model/protocol/partitioner.ts';
+import { type Assignment, assignors } from '#worlds/streams/model/protocol/assignors.ts';
+import { getPartition, murmur2 } from '#worlds/streams/model/protocol/partitioner.ts';
 import { range, StreamsRun } from '../../../support/streams.ts';
 
 /*

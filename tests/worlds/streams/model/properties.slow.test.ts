@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import type { Partition } from '../../../../src/worlds/streams/model/protocol/records.ts';
-import type { AnyEntry } from '../../../../src/worlds/streams/model/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { Partition } from '#worlds/streams/model/protocol/records.ts';
+import type { AnyEntry } from '#worlds/streams/model/types.ts';
 import { lawOptions } from '../../../support/generatedScenario.ts';
 import { range, type StreamsCommand, StreamsRun, type StreamsScript } from '../../../support/streams.ts';
 import {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Params } from '../../../../src/worlds/streams/model/parameters.ts';
+import type { Params } from '#worlds/streams/model/parameters.ts';
 import { range, StreamsRun, type StreamsScript } from '../../../support/streams.ts';
 
 const [A, B, C] = ['consumer-1', 'consumer-2', 'consumer-3'];

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Params } from '../../../../src/worlds/streams/model/parameters.ts';
+import type { Params } from '#worlds/streams/model/parameters.ts';
 import { range, StreamsRun } from '../../../support/streams.ts';
 
 /*

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { migrateBeatId } from '../../../../src/simulation/scenarios/migrations/tourBeats.ts';
-import { openBeat } from '../../../../src/tours/path.ts';
-import { getTargetName } from '../../../../src/tours/picture.ts';
-import { getGroup, getLag, getTopics } from '../../../../src/worlds/streams/model/queries.ts';
-import type { Streams } from '../../../../src/worlds/streams/model/types.ts';
-import { tour } from '../../../../src/worlds/streams/teaching/tour/tour.ts';
+import { migrateBeatId } from '#engine/simulation/scenarios/migrations/tourBeats.ts';
+import { openBeat } from '#engine/tours/path.ts';
+import { getTargetName } from '#engine/tours/picture.ts';
+import { getGroup, getLag, getTopics } from '#worlds/streams/model/queries.ts';
+import type { Streams } from '#worlds/streams/model/types.ts';
+import { tour } from '#worlds/streams/teaching/tour/tour.ts';
 import { type Evidence, testTour } from '../../../support/tours.ts';
 
 type Run = Evidence<Streams>;

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { runScenario } from '../../../../src/analysis/run.ts';
-import { type ChosenSettings, createGoalScenario } from '../../../../src/curriculum/challenge.ts';
-import type { Parameters, ScenarioEntry } from '../../../../src/simulation/scenarios/types.ts';
-import type { MetricId } from '../../../../src/worlds/registry/metricIds.ts';
-import { getRunMetric } from '../../../../src/worlds/registry/runMetric.ts';
-import { challenge } from '../../../../src/worlds/streams/teaching/challenge.ts';
-import { getPreset, getPresetWorld } from '../../../curriculum/support/library.ts';
+import { type ChosenSettings, createGoalScenario } from '#engine/curriculum/challenge.ts';
+import type { Parameters, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import type { MetricId } from '#worlds/registry/metricIds.ts';
+import { getRunMetric } from '#worlds/registry/runMetric.ts';
+import { challenge } from '#worlds/streams/teaching/challenge.ts';
+import { getPreset, getPresetWorld } from '../../../engine/curriculum/support/library.ts';
 
 /** Runs a preset with changes. Returns its final metrics, and the ids of the broken invariants. */
 function run(id: string, changes: Parameters = {}, commands: readonly ScenarioEntry[] = []) {

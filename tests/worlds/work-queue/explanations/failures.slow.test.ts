@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Parameters } from '../../../../src/simulation/kernel/types.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
 import { diagnose, getFixes, loadCase, summarize } from '../../../support/fixes.ts';
 import { testFailures } from '../../../support/testFailures.ts';
 

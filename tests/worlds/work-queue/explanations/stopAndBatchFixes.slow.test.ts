@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { explain } from '../../../../src/analysis/explain.ts';
-import { narrate } from '../../../../src/analysis/narrate.ts';
-import { recordRunCached } from '../../../../src/analysis/recordRunCached.ts';
-import { runScenario } from '../../../../src/analysis/run.ts';
-import { formatAnswer, type WhySubject } from '../../../../src/narration/why.ts';
-import type { Parameters } from '../../../../src/simulation/kernel/types.ts';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../../../src/worlds/registry/library.ts';
-import { getWorld } from '../../../../src/worlds/registry/worlds.ts';
+import { formatAnswer, type WhySubject } from '#engine/narration/why.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { explain } from '#runs/analysis/explain.ts';
+import { narrate } from '#runs/analysis/narrate.ts';
+import { recordRunCached } from '#runs/analysis/recordRunCached.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
 import { diagnose, getFixes, loadReport } from '../../../support/fixes.ts';
 
 const world = getWorld('work-queue')!;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { world } from '../../../../src/worlds/work-queue/world.ts';
+import { world } from '#worlds/work-queue/world.ts';
 import { askWhyAtEnd, type RunOptions } from '../../../support/askWhyAtEnd.ts';
 
 const ask = (run: RunOptions, subject: number | string) => askWhyAtEnd(world, run, subject);

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Checker } from '../../../../src/simulation/invariants/checker.ts';
-import type { TraceEntry, WorldView } from '../../../../src/simulation/kernel/types.ts';
-import { conservation, describeImbalance } from '../../../../src/worlds/work-queue/model/invariants/conservation.ts';
-import { deadLetterKeepsReason } from '../../../../src/worlds/work-queue/model/invariants/deadLetterKeepsReason.ts';
-import { queueBounded } from '../../../../src/worlds/work-queue/model/invariants/queueBounded.ts';
+import type { Checker } from '#engine/simulation/invariants/checker.ts';
+import type { TraceEntry, WorldView } from '#engine/simulation/kernel/types.ts';
+import { conservation, describeImbalance } from '#worlds/work-queue/model/invariants/conservation.ts';
+import { deadLetterKeepsReason } from '#worlds/work-queue/model/invariants/deadLetterKeepsReason.ts';
+import { queueBounded } from '#worlds/work-queue/model/invariants/queueBounded.ts';
 import { NO_DELAY, WorkQueueRun } from '../../../support/workQueue.ts';
 
 const one = { ...NO_DELAY, itemCount: 1, workers: 1, processingMs: 1_000 };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { withParameter } from '../../../../src/simulation/scenarios/compare.ts';
-import { verdicts } from '../../../../src/worlds/work-queue/outcome.ts';
+import { withParameter } from '#engine/simulation/scenarios/compare.ts';
+import { verdicts } from '#worlds/work-queue/outcome.ts';
 import { askWhy } from '../../../support/askWhy.ts';
 import { diagnose, loadCase } from '../../../support/fixes.ts';
 import { play } from '../../../support/play.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { workQueueMetric } from '../../../../src/worlds/work-queue/model/metrics/index.ts';
-import type { WorkQueueTotals } from '../../../../src/worlds/work-queue/model/metrics/totals.ts';
+import { workQueueMetric } from '#worlds/work-queue/model/metrics/index.ts';
+import type { WorkQueueTotals } from '#worlds/work-queue/model/metrics/totals.ts';
 import { NO_DELAY, WorkQueueRun } from '../../../support/workQueue.ts';
 
 describe('the metrics match a direct count from the trace', () => {

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { ScenarioEntry } from '../../../../src/simulation/scenarios/types.ts';
-import { library } from '../../../../src/worlds/work-queue/library/index.ts';
-import { world } from '../../../../src/worlds/work-queue/world.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { library } from '#worlds/work-queue/library/index.ts';
+import { world } from '#worlds/work-queue/world.ts';
 import { WorkQueueRun } from '../../../support/workQueue.ts';
 
 const JOBS = 16;

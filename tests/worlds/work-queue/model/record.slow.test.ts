@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import { startRun } from '../../../../src/analysis/run.ts';
-import { createSession } from '../../../../src/playback/session.ts';
-import { buildScene, layoutScene } from '../../../../src/scene/buildScene.ts';
-import { getPhotoLayers } from '../../../../src/scene/parts/photo.ts';
-import { microsToMs } from '../../../../src/simulation/kernel/time.ts';
-import { checkScenario } from '../../../../src/simulation/scenarios/schema.ts';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../../../src/worlds/registry/library.ts';
-import { getWorld } from '../../../../src/worlds/registry/worlds.ts';
-import { parseRecordedJobs } from '../../../../src/worlds/shared/model/recordedJobs.ts';
-import { stage } from '../../../../src/worlds/work-queue/picture/stage.ts';
+import { buildScene, layoutScene } from '#engine/scene/buildScene.ts';
+import { getPhotoLayers } from '#engine/scene/parts/photo.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { createSession } from '#runs/playback/session.ts';
+import { parseRecordedJobs } from '#worlds/common/model/recordedJobs.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { stage } from '#worlds/work-queue/picture/stage.ts';
 import { diagnose } from '../../../support/fixes.ts';
 import { NO_DELAY } from '../../../support/workQueue.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { startRun } from '../../../../src/analysis/run.ts';
-import type { JobLocation } from '../../../../src/simulation/metrics/jobLocations.ts';
-import { catalogue } from '../../../../src/worlds/work-queue/play.ts';
+import type { JobLocation } from '#engine/simulation/metrics/jobLocations.ts';
+import { startRun } from '#runs/analysis/run.ts';
+import { catalogue } from '#worlds/work-queue/play.ts';
 
 test('a job is in exactly one list, even after the album’s disk is wiped', () => {
   const [world] = catalogue.worlds;

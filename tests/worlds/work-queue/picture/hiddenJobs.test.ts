@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import { getFadedIds, getLegendTexts, getPreset, getTexts, runTo, SCREENS } from '../../../scene/support.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { getFadedIds, getLegendTexts, getPreset, getTexts, runTo, SCREENS } from '../../../engine/scene/support.ts';
 
 /*
  * A queue learns about a delivered job only from its worker's messages and from the visibility timeout. So until one of

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { getLegendTexts, getPreset, runTo, SCREENS } from '../../../scene/support.ts';
+import { getLegendTexts, getPreset, runTo, SCREENS } from '../../../engine/scene/support.ts';
 
 const getLabels = (preset: string) => getLegendTexts(runTo(getPreset(preset), 0).draw(SCREENS.laptop.single).scene);
 

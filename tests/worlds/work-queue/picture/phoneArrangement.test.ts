@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { type Box, contains, overlap } from '../../../../src/scene/parts/box.ts';
-import { group } from '../../../../src/scene/sceneDescription.ts';
-import { phoneWorker } from '../../../../src/scene/shapes/phoneWorker.ts';
-import { arrangeForPhone, type PhoneParts } from '../../../../src/worlds/work-queue/picture/phoneArrangement.ts';
+import { type Box, contains, overlap } from '#engine/scene/parts/box.ts';
+import { group } from '#engine/scene/sceneDescription.ts';
+import { phoneWorker } from '#engine/scene/shapes/phoneWorker.ts';
+import { arrangeForPhone, type PhoneParts } from '#worlds/work-queue/picture/phoneArrangement.ts';
 
 const AREA: Box = { x: 6, y: 7, width: 378, height: 420 };
 

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import type { Parameters } from '../../../../src/simulation/scenarios/types.ts';
-import type { Params } from '../../../../src/worlds/work-queue/model/parameters.ts';
-import { waitsBetweenAttempts } from '../../../../src/worlds/work-queue/model/protocol/index.ts';
-import { describeTotalWait } from '../../../../src/worlds/work-queue/teaching/addedWaits.ts';
-import { getPreset } from '../../../curriculum/support/library.ts';
+import type { Parameters } from '#engine/simulation/scenarios/types.ts';
+import type { Params } from '#worlds/work-queue/model/parameters.ts';
+import { waitsBetweenAttempts } from '#worlds/work-queue/model/protocol/index.ts';
+import { describeTotalWait } from '#worlds/work-queue/teaching/addedWaits.ts';
+import { getPreset } from '../../../engine/curriculum/support/library.ts';
 import { WorkQueueRun } from '../../../support/workQueue.ts';
 
 const outage = getPreset('exponential');

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { type ChosenSettings, createGoalScenario, createTestScenario } from '../../../../src/curriculum/challenge.ts';
-import { challenge } from '../../../../src/worlds/work-queue/teaching/challenge.ts';
-import { getPreset } from '../../../curriculum/support/library.ts';
+import { type ChosenSettings, createGoalScenario, createTestScenario } from '#engine/curriculum/challenge.ts';
+import { challenge } from '#worlds/work-queue/teaching/challenge.ts';
+import { getPreset } from '../../../engine/curriculum/support/library.ts';
 import { run } from './run.ts';
 
 describe('the challenge', () => {

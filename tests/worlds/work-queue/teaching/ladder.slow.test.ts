@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { MetricId } from '../../../../src/worlds/registry/metricIds.ts';
-import { createRungScenario, ladder } from '../../../../src/worlds/work-queue/teaching/ladder.ts';
-import { getPreset } from '../../../curriculum/support/library.ts';
+import type { MetricId } from '#worlds/registry/metricIds.ts';
+import { createRungScenario, ladder } from '#worlds/work-queue/teaching/ladder.ts';
+import { getPreset } from '../../../engine/curriculum/support/library.ts';
 import { run } from './run.ts';
 
 describe('the ladder', () => {

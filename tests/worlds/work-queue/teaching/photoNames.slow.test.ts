@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { getPhotoName } from '../../../../src/worlds/shared/model/workItem.ts';
-import { workshop } from '../../../../src/worlds/work-queue/teaching/workshop.ts';
+import { getPhotoName } from '#worlds/common/model/workItem.ts';
+import { workshop } from '#worlds/work-queue/teaching/workshop.ts';
 
 it('uses the same photo names as the run', () => {
   const named = JSON.stringify(workshop).match(/[a-z]+-\d+\.jpg/g) ?? [];

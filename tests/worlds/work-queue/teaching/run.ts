@@ -1,8 +1,8 @@
-import { runScenario } from '../../../../src/analysis/run.ts';
-import { checkScenario } from '../../../../src/simulation/scenarios/schema.ts';
-import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
-import { catalogue } from '../../../../src/worlds/registry/library.ts';
-import { getPresetWorld } from '../../../curriculum/support/library.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { getPresetWorld } from '../../../engine/curriculum/support/library.ts';
 
 /** Validates and runs a scenario. */
 export function run(scenario: Scenario) {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { getProcess, getProcesses } from '../../../../src/simulation/kernel/processLookup.ts';
-import { migrateBeatId } from '../../../../src/simulation/scenarios/migrations/tourBeats.ts';
-import { BROKER, RESULT_STORE } from '../../../../src/worlds/shared/model/addresses.ts';
-import type { WorkQueue } from '../../../../src/worlds/work-queue/model/types.ts';
-import { tour } from '../../../../src/worlds/work-queue/teaching/tour/tour.ts';
+import { getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import { migrateBeatId } from '#engine/simulation/scenarios/migrations/tourBeats.ts';
+import { BROKER, RESULT_STORE } from '#worlds/common/model/addresses.ts';
+import type { WorkQueue } from '#worlds/work-queue/model/types.ts';
+import { tour } from '#worlds/work-queue/teaching/tour/tour.ts';
 import { type Evidence, testTour } from '../../../support/tours.ts';
 
 type Run = Evidence<WorkQueue>;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { narrate } from '../../../../src/analysis/narrate.ts';
-import { getWorld } from '../../../../src/worlds/registry/worlds.ts';
-import { getPreset } from '../../../scene/support.ts';
+import { narrate } from '#runs/analysis/narrate.ts';
+import { getWorld } from '#worlds/registry/worlds.ts';
+import { getPreset } from '../../../engine/scene/support.ts';
 
 it('the result of naive stays in the caption when new jobs start to arrive', () => {
   const scenario = getPreset('naive');

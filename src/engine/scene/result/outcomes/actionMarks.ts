@@ -1,6 +1,6 @@
 import { bisectLeft, bisectRight } from 'd3-array';
+import { clamp } from '#common/utils/math.ts';
 import type { Micros } from '../../../simulation/kernel/types.ts';
-import { clamp } from '../../../utils/math.ts';
 import type { Box } from '../../parts/box.ts';
 import { fitText } from '../../parts/text.ts';
 import { FONT, LINE, measure, type Sheet } from '../sheet.ts';

@@ -1,8 +1,8 @@
 import { max } from 'd3-array';
-import { formatDuration } from '../../../format/duration.ts';
+import { formatDuration } from '#common/format/duration.ts';
+import { clamp } from '#common/utils/math.ts';
 import type { ViolationWindow } from '../../../simulation/invariants/checker.ts';
 import type { Micros } from '../../../simulation/kernel/types.ts';
-import { clamp } from '../../../utils/math.ts';
 import { getLinePath, getValueScale, layoutTimeAxis, type TimeAxis } from '../../charts/charts.ts';
 import type { Box, Point, Size } from '../../parts/box.ts';
 import { fitText } from '../../parts/text.ts';

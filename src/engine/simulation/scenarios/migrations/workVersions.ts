@@ -1,4 +1,4 @@
-import { isObject } from '../../../utils/values.ts';
+import { isObject } from '#common/utils/values.ts';
 
 /** Raise it for a new kind of entry or a new program, which an older page would call damage. Keep reading the old ones. */
 export const WORK_VERSION = 4;

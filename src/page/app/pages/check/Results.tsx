@@ -1,10 +1,10 @@
 import { useEffect, useRef } from 'react';
-import { checkSubject } from '../../../config-check/checkSubject.ts';
-import type { Subject } from '../../../config-check/reader/types.ts';
-import type { JobTimes } from '../../../config-check/rule.ts';
-import { getStackCheck, lacksJobTime, listNotChecked } from '../../../config-check/stacks.ts';
-import type { ConfigFinding, Replayed, SubjectReport } from '../../../config-check/types.ts';
-import { getPageAddress } from '../../../failures/pageId.ts';
+import { getPageAddress } from '#engine/failures/pageId.ts';
+import { checkSubject } from '#tools/config-check/checkSubject.ts';
+import type { Subject } from '#tools/config-check/reader/types.ts';
+import type { JobTimes } from '#tools/config-check/rule.ts';
+import { getStackCheck, lacksJobTime, listNotChecked } from '#tools/config-check/stacks.ts';
+import type { ConfigFinding, Replayed, SubjectReport } from '#tools/config-check/types.ts';
 import { LazyRecipe } from '../../../features/recipes/LazyRecipe.tsx';
 import { autoplayRequest } from '../../../state/autoplayRequest.ts';
 import { createLink } from '../../../state/links.ts';

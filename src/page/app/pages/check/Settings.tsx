@@ -1,5 +1,5 @@
-import type { Subject } from '../../../config-check/reader/types.ts';
-import { getStackCheck } from '../../../config-check/stacks.ts';
+import type { Subject } from '#tools/config-check/reader/types.ts';
+import { getStackCheck } from '#tools/config-check/stacks.ts';
 import { Button, Panel, Select } from '../../../ui/index.ts';
 import styles from './CheckPage.module.css';
 import type { FormField } from './formFields.ts';

@@ -1,9 +1,9 @@
-import { formatFieldValue } from '../../../config-check/fields.ts';
-import { type FieldValue, formatPlace, type Subject, UNNAMED } from '../../../config-check/reader/types.ts';
-import { describeForm, isLegalValue } from '../../../config-check/reader/values.ts';
-import { convertVendorValue } from '../../../vendors/readValue.ts';
-import type { SettingValue, VendorRow, VendorUnit } from '../../../vendors/row.ts';
-import { writeVendorValue } from '../../../vendors/writeValue.ts';
+import { convertVendorValue } from '#engine/vendors/readValue.ts';
+import type { SettingValue, VendorRow, VendorUnit } from '#engine/vendors/row.ts';
+import { writeVendorValue } from '#engine/vendors/writeValue.ts';
+import { formatFieldValue } from '#tools/config-check/fields.ts';
+import { type FieldValue, formatPlace, type Subject, UNNAMED } from '#tools/config-check/reader/types.ts';
+import { describeForm, isLegalValue } from '#tools/config-check/reader/values.ts';
 import type { Edits } from './formStore.ts';
 
 /** One setting in the form. */

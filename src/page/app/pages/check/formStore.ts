@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import type { ConfigFile, Refusal, Subject } from '../../../config-check/reader/types.ts';
+import type { ConfigFile, Refusal, Subject } from '#tools/config-check/reader/types.ts';
 import { findRecord, type SubjectRef, toSubjectRef } from './subjectIdentity.ts';
 
 /** What the user typed or chose, by the field's id. */

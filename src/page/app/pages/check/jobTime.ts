@@ -1,6 +1,6 @@
-import { parseDurationMs } from '../../../format/parseDuration.ts';
-import { MAX_JOB_MS } from '../../../simulation/scenarios/commands.ts';
-import { formatDurationRange, getTypedUnitMs } from '../../../simulation/scenarios/durationRange.ts';
+import { parseDurationMs } from '#common/format/parseDuration.ts';
+import { MAX_JOB_MS } from '#engine/simulation/scenarios/commands.ts';
+import { formatDurationRange, getTypedUnitMs } from '#engine/simulation/scenarios/durationRange.ts';
 
 /** Has neither `ms` nor `error` while the field is empty. */
 export type JobTime = { readonly ms?: number; readonly error?: string };

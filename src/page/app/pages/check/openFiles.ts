@@ -5,8 +5,8 @@ import {
   MAX_CONFIG_FILES,
   refuseFile,
   refuseNothing,
-} from '../../../config-check/reader/decode.ts';
-import { findStackCheck, STACK_CHECKS } from '../../../config-check/stacks.ts';
+} from '#tools/config-check/reader/decode.ts';
+import { findStackCheck, STACK_CHECKS } from '#tools/config-check/stacks.ts';
 import { fileOpener } from '../../../features/share/lazyOpenFile.ts';
 import { splitFragment } from '../../../state/route.ts';
 import { type OpenedFile, replaceFiles, setSources, useFormStore } from './formStore.ts';

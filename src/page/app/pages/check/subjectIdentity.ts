@@ -1,4 +1,4 @@
-import type { Subject } from '../../../config-check/reader/types.ts';
+import type { Subject } from '#tools/config-check/reader/types.ts';
 
 /** Finds a subject again after its file has changed. Its line may have moved, and even its name may differ. */
 export type SubjectRef = {

@@ -1,6 +1,6 @@
 import { useLayoutEffect } from 'react';
-import { readLinkedFinding } from '../../../config-check/linkedFinding.ts';
-import { STACK_CHECKS } from '../../../config-check/stacks.ts';
+import { readLinkedFinding } from '#tools/config-check/linkedFinding.ts';
+import { STACK_CHECKS } from '#tools/config-check/stacks.ts';
 import { useReplayOrigin } from '../../../state/replayOrigin.ts';
 import { showLinkedSettings } from './formStore.ts';
 import { writeJobTime } from './jobTime.ts';

@@ -1,17 +1,17 @@
 import { useEffect, useMemo, useReducer } from 'react';
-import { refuseNothing } from '../../../config-check/reader/decode.ts';
-import { type Refusal, type Subject, UNNAMED } from '../../../config-check/reader/types.ts';
-import { getAbsentValues, unknownValue } from '../../../config-check/reader/values.ts';
-import type { StackCheck } from '../../../config-check/rule.ts';
-import { STACK_CHECKS } from '../../../config-check/stacks.ts';
+import { isKafka } from '#engine/vendors/stacks.ts';
+import { refuseNothing } from '#tools/config-check/reader/decode.ts';
+import { type Refusal, type Subject, UNNAMED } from '#tools/config-check/reader/types.ts';
+import { getAbsentValues, unknownValue } from '#tools/config-check/reader/values.ts';
+import type { StackCheck } from '#tools/config-check/rule.ts';
+import { STACK_CHECKS } from '#tools/config-check/stacks.ts';
 import { lazyModule } from '../../../ui/index.ts';
 import { retryWithBackoff } from '../../../ui/retryWithBackoff.ts';
-import { isKafka } from '../../../vendors/stacks.ts';
 import { useFormStore } from './formStore.ts';
 import { findSubject } from './subjectIdentity.ts';
 
 /** Loaded on demand, because it contains a YAML parser. */
-export const readerModule = lazyModule(() => import('../../../config-check/reader/readSubjects.ts'));
+export const readerModule = lazyModule(() => import('#tools/config-check/reader/readSubjects.ts'));
 
 export type Subjects = {
   /** Those of the files. */

@@ -6,16 +6,19 @@ import {
   getPreparationSteps,
   RECOVERY_TIPS,
   TAKE_HOME_NOTES,
-} from '../../../curriculum/facilitating.ts';
-import type { Lesson } from '../../../curriculum/lesson.ts';
-import { getLessonPath, type PlacedStep } from '../../../curriculum/lessonPath.ts';
-import { findUnknownLanguage, parsePlan } from '../../../curriculum/plan.ts';
-import { listPlanProblems } from '../../../curriculum/planNotices.ts';
-import { resolvePlan } from '../../../curriculum/resolvePlan.ts';
-import { getRoomNotes, type RoomKind } from '../../../curriculum/roomKind.ts';
-import { BREAK_MINUTES, getSchedule, type ScheduledStep } from '../../../curriculum/schedule.ts';
-import { offersTakeHome } from '../../../curriculum/takeHome.ts';
-import type { WorkshopContent } from '../../../curriculum/workshop.ts';
+} from '#engine/curriculum/facilitating.ts';
+import type { Lesson } from '#engine/curriculum/lesson.ts';
+import { getLessonPath, type PlacedStep } from '#engine/curriculum/lessonPath.ts';
+import { findUnknownLanguage, parsePlan } from '#engine/curriculum/plan.ts';
+import { listPlanProblems } from '#engine/curriculum/planNotices.ts';
+import { resolvePlan } from '#engine/curriculum/resolvePlan.ts';
+import { getRoomNotes, type RoomKind } from '#engine/curriculum/roomKind.ts';
+import { BREAK_MINUTES, getSchedule, type ScheduledStep } from '#engine/curriculum/schedule.ts';
+import { offersTakeHome } from '#engine/curriculum/takeHome.ts';
+import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
+import { getForWorld } from '#worlds/registry/ids.ts';
+import { lessons } from '#worlds/registry/lessons.ts';
+import { TOUR_OF_WORLD } from '#worlds/registry/tours.ts';
 import { getLessonSteps } from '../../../features/lessons/lessonSteps.ts';
 import { InlineMarkup } from '../../../features/lessons/parts/LessonMarkup.tsx';
 import { PlanContext, usePlan } from '../../../features/lessons/planContext.ts';
@@ -28,9 +31,6 @@ import { to, withPlan } from '../../../state/route.ts';
 import { getPlanLink } from '../../../state/workshopAddress.ts';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
 import { Button, cx, Lazy, LinkButton, Segmented, UpdateGate } from '../../../ui/index.ts';
-import { getForWorld } from '../../../worlds/registry/ids.ts';
-import { lessons } from '../../../worlds/registry/lessons.ts';
-import { TOUR_OF_WORLD } from '../../../worlds/registry/tours.ts';
 import page from '../page.module.css';
 import { PlanEditor } from './PlanEditor.tsx';
 import styles from './RunSheetPage.module.css';

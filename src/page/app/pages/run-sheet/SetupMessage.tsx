@@ -1,9 +1,9 @@
-import type { Lesson } from '../../../curriculum/lesson.ts';
+import { packageFile } from '#common/package/packageFile.prepared.ts';
+import { NODE_REQUIREMENT } from '#common/package/requirements.ts';
+import type { Lesson } from '#engine/curriculum/lesson.ts';
 import { usePlan } from '../../../features/lessons/planContext.ts';
 import { findPackageUrl, GetPackage } from '../../../features/package/GetPackage.tsx';
 import { getLaptopCheck } from '../../../features/package/LaptopCheck.tsx';
-import { packageFile } from '../../../package/packageFile.prepared.ts';
-import { NODE_REQUIREMENT } from '../../../package/requirements.ts';
 import { areLinksTemporary, getPermanentUrl } from '../../../state/absoluteUrl.ts';
 import { useLiveSession } from '../../../state/liveSession.ts';
 import { getPlanLink } from '../../../state/workshopAddress.ts';

@@ -1,6 +1,6 @@
-import type { PageId } from '../../../failures/failureTexts.ts';
-import { type FailureGroup, GROUP_TITLES } from '../../../failures/groups.ts';
-import { getPageAddress } from '../../../failures/pageId.ts';
+import type { PageId } from '#engine/failures/failureTexts.ts';
+import { type FailureGroup, GROUP_TITLES } from '#engine/failures/groups.ts';
+import { getPageAddress } from '#engine/failures/pageId.ts';
 import { to } from '../../../state/route.ts';
 import { ChevronDownIcon } from '../../../ui/index.ts';
 import { useIsStaticPage } from '../../../ui/staticPage.ts';

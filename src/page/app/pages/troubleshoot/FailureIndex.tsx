@@ -1,10 +1,10 @@
 import { useEffect, useRef } from 'react';
-import { FAILURE_GROUPS, GROUP_TITLES } from '../../../failures/groups.ts';
-import { describeValue } from '../../../simulation/scenarios/validation.ts';
+import { FAILURE_GROUPS, GROUP_TITLES } from '#engine/failures/groups.ts';
+import { describeValue } from '#engine/simulation/scenarios/validation.ts';
+import { worldIndex } from '#worlds/registry/worldIndex.ts';
 import { navigate } from '../../../state/navigation.ts';
 import { to } from '../../../state/route.ts';
 import { Lazy, lazyModule, UpdateGate } from '../../../ui/index.ts';
-import { worldIndex } from '../../../worlds/registry/worldIndex.ts';
 import { SearchField } from '../../SearchField.tsx';
 import { CHECK_LINK, IMPORT_LINK } from '../../toolLinks.ts';
 import page from '../page.module.css';

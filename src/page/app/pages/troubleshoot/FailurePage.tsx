@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
-import type { ErrorText, PageId } from '../../../failures/failureTexts.ts';
-import { GROUP_TITLES } from '../../../failures/groups.ts';
-import { getPageAddress } from '../../../failures/pageId.ts';
+import type { ErrorText, PageId } from '#engine/failures/failureTexts.ts';
+import { GROUP_TITLES } from '#engine/failures/groups.ts';
+import { getPageAddress } from '#engine/failures/pageId.ts';
 import { to } from '../../../state/route.ts';
 import { ChevronRightIcon, cx } from '../../../ui/index.ts';
 import { renderInlineCode } from '../../../ui/inlineCode.tsx';

@@ -1,10 +1,10 @@
-import { FAILURES as CHECKED_FAILURES } from '../../../config-check/failures.ts';
-import { getPageAddress } from '../../../failures/pageId.ts';
+import { getPageAddress } from '#engine/failures/pageId.ts';
+import { FAILURES as CHECKED_FAILURES } from '#tools/config-check/failures.ts';
+import { workshops } from '#worlds/registry/workshops/workshops.prepared.ts';
 import { to } from '../../../state/route.ts';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
 import { LinkButton, PlayIcon } from '../../../ui/index.ts';
 import { useIsStaticPage } from '../../../ui/staticPage.ts';
-import { workshops } from '../../../worlds/registry/workshops/workshops.prepared.ts';
 import type { Page, PageRun } from '../../failurePages.prepared.ts';
 import { Thumbnail } from '../../thumbnails/Thumbnail.tsx';
 import { CHECK_LINK, type DescribedLink } from '../../toolLinks.ts';

@@ -1,4 +1,4 @@
-import type { FixText } from '../../../failures/failureTexts.ts';
+import type { FixText } from '#engine/failures/failureTexts.ts';
 import { Fold } from '../../../features/recipes/Fold.tsx';
 import { RecipeForEveryStack, RecipeView } from '../../../features/recipes/RecipeView.tsx';
 import { renderInlineCode } from '../../../ui/inlineCode.tsx';

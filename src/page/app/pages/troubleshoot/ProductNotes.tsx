@@ -1,4 +1,4 @@
-import type { ProductNote } from '../../../failures/failureTexts.ts';
+import type { ProductNote } from '#engine/failures/failureTexts.ts';
 import { renderInlineCode } from '../../../ui/inlineCode.tsx';
 import styles from './ProductNotes.module.css';
 import { SourceLinks } from './SourceLinks.tsx';

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { worldIndex } from '../../../worlds/registry/worldIndex.ts';
+import { worldIndex } from '#worlds/registry/worldIndex.ts';
 import { failurePages, failureRedirects } from '../../failurePages.prepared.ts';
 import { FailureIndex } from './FailureIndex.tsx';
 import { FailurePage } from './FailurePage.tsx';

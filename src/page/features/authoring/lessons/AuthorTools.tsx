@@ -3,7 +3,7 @@ import {
   linkToLesson,
   MAX_LESSON_TEXT_LENGTHS,
   withoutPresenterNotes,
-} from '../../../simulation/scenarios/customLesson.ts';
+} from '#engine/simulation/scenarios/customLesson.ts';
 import { getPermanentUrl } from '../../../state/absoluteUrl.ts';
 import { useLiveSession } from '../../../state/liveSession.ts';
 import { copyText } from '../../../ui/clipboard.ts';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import type { Section } from '../../../curriculum/stepSections.ts';
-import { type CustomCard, MAX_LESSON_TEXT_LENGTHS } from '../../../simulation/scenarios/customLesson.ts';
-import { applyTextEdit, unescapeMarkup } from '../../../simulation/scenarios/lessonText.ts';
+import type { Section } from '#engine/curriculum/stepSections.ts';
+import { type CustomCard, MAX_LESSON_TEXT_LENGTHS } from '#engine/simulation/scenarios/customLesson.ts';
+import { applyTextEdit, unescapeMarkup } from '#engine/simulation/scenarios/lessonText.ts';
 import { Button } from '../../../ui/index.ts';
 import { useSessionStore } from '../../session/useSession.ts';
 import styles from './CustomLesson.module.css';

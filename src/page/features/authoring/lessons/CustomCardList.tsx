@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useRef } from 'react';
-import type { CustomLesson } from '../../../simulation/scenarios/customLesson.ts';
+import type { CustomLesson } from '#engine/simulation/scenarios/customLesson.ts';
 import { cx } from '../../../ui/index.ts';
 import { Byline } from '../Byline.tsx';
 import styles from './CustomLesson.module.css';

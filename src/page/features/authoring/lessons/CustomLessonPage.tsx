@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
-import { findStep, getLessonPath } from '../../../curriculum/lessonPath.ts';
-import type { Step } from '../../../curriculum/step.ts';
-import { asSentence } from '../../../simulation/scenarios/validation.ts';
+import { findStep, getLessonPath } from '#engine/curriculum/lessonPath.ts';
+import type { Step } from '#engine/curriculum/step.ts';
+import { asSentence } from '#engine/simulation/scenarios/validation.ts';
 import { readLessonPlace } from '../../../state/customLessonPlace.ts';
 import { saveLesson } from '../../../state/savedLessons.ts';
 import { Button, ErrorMessage, Lazy, PlayIcon, UpdateGate } from '../../../ui/index.ts';

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import type { CustomCard } from '../../../simulation/scenarios/customLesson.ts';
+import type { CustomCard } from '#engine/simulation/scenarios/customLesson.ts';
 import { createLessonKey, isFromLink, type SavedLesson } from '../../../state/savedLessons.ts';
 import { discardDetails } from '../../../state/sidePanel/sidePanel.ts';
 import { Button, PlayIcon, PlusIcon, Select, StatusLine } from '../../../ui/index.ts';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import type { CustomLesson } from '../../../simulation/scenarios/customLesson.ts';
-import { unescapeMarkup } from '../../../simulation/scenarios/lessonText.ts';
-import { toCurrentFormat } from '../../../simulation/scenarios/migrations/lessonFormat.ts';
+import type { CustomLesson } from '#engine/simulation/scenarios/customLesson.ts';
+import { unescapeMarkup } from '#engine/simulation/scenarios/lessonText.ts';
+import { toCurrentFormat } from '#engine/simulation/scenarios/migrations/lessonFormat.ts';
 import {
   type DeletedLesson,
   getLessonDraft,

@@ -1,7 +1,7 @@
 import { useState } from 'react';
+import { reusableSections } from '#worlds/registry/workshops/reusableSections.prepared.ts';
 import { to } from '../../../state/route.ts';
 import { Button, PlusIcon, Select } from '../../../ui/index.ts';
-import { reusableSections } from '../../../worlds/registry/workshops/reusableSections.prepared.ts';
 import styles from './CustomLesson.module.css';
 
 const NONE = '';

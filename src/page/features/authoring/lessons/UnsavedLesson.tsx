@@ -1,4 +1,4 @@
-import type { CustomLesson } from '../../../simulation/scenarios/customLesson.ts';
+import type { CustomLesson } from '#engine/simulation/scenarios/customLesson.ts';
 import {
   getLessonDraft,
   isFromLink,

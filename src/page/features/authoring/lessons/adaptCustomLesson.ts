@@ -1,5 +1,5 @@
-import type { Lesson } from '../../../curriculum/lesson.ts';
-import { type CustomLesson, linkToLesson, withoutPresenterNotes } from '../../../simulation/scenarios/customLesson.ts';
+import type { Lesson } from '#engine/curriculum/lesson.ts';
+import { type CustomLesson, linkToLesson, withoutPresenterNotes } from '#engine/simulation/scenarios/customLesson.ts';
 import { toCustomLessonId } from '../../../state/lessonPosition.ts';
 import type { SavedLesson } from '../../../state/savedLessons.ts';
 import { type LazyModule, lazyModule } from '../../../ui/index.ts';

@@ -1,16 +1,16 @@
-import { markupToPlainText, parseMarkup } from '../../../curriculum/markup.ts';
-import { getStepIds, type Step, type StepRun } from '../../../curriculum/step.ts';
-import type { Verdicts } from '../../../curriculum/verdict.ts';
-import type { WorkshopContent } from '../../../curriculum/workshop.ts';
-import type { CustomCard, CustomLesson } from '../../../simulation/scenarios/customLesson.ts';
-import type { JsonObject } from '../../../simulation/scenarios/json.ts';
-import { escapeMarkup } from '../../../simulation/scenarios/lessonText.ts';
-import { toCurrentFormat } from '../../../simulation/scenarios/migrations/lessonFormat.ts';
-import { isLanguageTag } from '../../../simulation/scenarios/shape.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
-import { asSentence } from '../../../simulation/scenarios/validation.ts';
+import { markupToPlainText, parseMarkup } from '#engine/curriculum/markup.ts';
+import { getStepIds, type Step, type StepRun } from '#engine/curriculum/step.ts';
+import type { Verdicts } from '#engine/curriculum/verdict.ts';
+import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
+import type { CustomCard, CustomLesson } from '#engine/simulation/scenarios/customLesson.ts';
+import type { JsonObject } from '#engine/simulation/scenarios/json.ts';
+import { escapeMarkup } from '#engine/simulation/scenarios/lessonText.ts';
+import { toCurrentFormat } from '#engine/simulation/scenarios/migrations/lessonFormat.ts';
+import { isLanguageTag } from '#engine/simulation/scenarios/shape.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { asSentence } from '#engine/simulation/scenarios/validation.ts';
+import { getLoaders } from '#worlds/registry/loaders.ts';
 import { isLibraryText, type TextField } from '../../../state/libraryText.ts';
-import { getLoaders } from '../../../worlds/registry/loaders.ts';
 import { loadStepScenario } from '../../lessons/stepRun.ts';
 import { type ImportedSection, loadSection } from './sections.ts';
 

@@ -1,6 +1,6 @@
-import type { Lesson } from '../../../curriculum/lesson.ts';
-import type { PresenterLocation } from '../../../live-protocol/messages.ts';
-import { readLesson } from '../../../simulation/scenarios/customLesson.ts';
+import type { Lesson } from '#engine/curriculum/lesson.ts';
+import { readLesson } from '#engine/simulation/scenarios/customLesson.ts';
+import type { PresenterLocation } from '#runs/live-protocol/messages.ts';
 import { getLessonPosition, type LessonPosition, setLessonPosition } from '../../../state/lessonPosition.ts';
 import {
   getLinkLessonKey,

@@ -1,10 +1,10 @@
-import { formatScenarioValue, parseValueReference } from '../../../curriculum/scenarioValue.ts';
-import { isPlayed, type Step } from '../../../curriculum/step.ts';
-import { getSections, type Section } from '../../../curriculum/stepSections.ts';
-import type { WorkshopContent } from '../../../curriculum/workshop.ts';
-import type { CustomCard } from '../../../simulation/scenarios/customLesson.ts';
+import { formatScenarioValue, parseValueReference } from '#engine/curriculum/scenarioValue.ts';
+import { isPlayed, type Step } from '#engine/curriculum/step.ts';
+import { getSections, type Section } from '#engine/curriculum/stepSections.ts';
+import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
+import type { CustomCard } from '#engine/simulation/scenarios/customLesson.ts';
+import { lessons } from '#worlds/registry/lessons.ts';
 import { getLoadedPreset } from '../../../state/catalogues.ts';
-import { lessons } from '../../../worlds/registry/lessons.ts';
 import { getLessonSteps } from '../../lessons/lessonSteps.ts';
 
 /** A section with the workshop that it belongs to. */

@@ -1,10 +1,10 @@
 import { useEffect, useEffectEvent } from 'react';
 import { create } from 'zustand';
-import type { Step } from '../../../curriculum/step.ts';
-import type { CustomLesson } from '../../../simulation/scenarios/customLesson.ts';
-import { type JsonObject, sortedJson } from '../../../simulation/scenarios/json.ts';
-import { SCENARIO_KEYS } from '../../../simulation/scenarios/keys.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import type { Step } from '#engine/curriculum/step.ts';
+import type { CustomLesson } from '#engine/simulation/scenarios/customLesson.ts';
+import { type JsonObject, sortedJson } from '#engine/simulation/scenarios/json.ts';
+import { SCENARIO_KEYS } from '#engine/simulation/scenarios/keys.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { isFromLink, readLessons, saveLesson } from '../../../state/savedLessons.ts';
 import { differsFromBaseline } from '../../../state/scenarioChanges.ts';
 import { findStepScenario, useStepScenario } from '../../lessons/stepRun.ts';

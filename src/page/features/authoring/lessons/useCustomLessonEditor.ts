@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import { type CustomLesson, checkLesson, MAX_CARDS } from '../../../simulation/scenarios/customLesson.ts';
-import { toCurrentFormat, toOldestFormat } from '../../../simulation/scenarios/migrations/lessonFormat.ts';
-import { asSentence } from '../../../simulation/scenarios/validation.ts';
+import { type CustomLesson, checkLesson, MAX_CARDS } from '#engine/simulation/scenarios/customLesson.ts';
+import { toCurrentFormat, toOldestFormat } from '#engine/simulation/scenarios/migrations/lessonFormat.ts';
+import { asSentence } from '#engine/simulation/scenarios/validation.ts';
 import { getLessonState, setLessonState, useLessonPosition } from '../../../state/lessonPosition.ts';
 import {
   createLessonKey,

@@ -4,11 +4,11 @@ import {
   checkLesson,
   readLesson,
   withoutPresenterNotes,
-} from '../../../simulation/scenarios/customLesson.ts';
-import { sortedJson } from '../../../simulation/scenarios/json.ts';
-import { parseScenarioText } from '../../../simulation/scenarios/scenarioFile.ts';
-import type { Checked, Json } from '../../../simulation/scenarios/types.ts';
-import { accept, describeValue, refuse } from '../../../simulation/scenarios/validation.ts';
+} from '#engine/simulation/scenarios/customLesson.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import { parseScenarioText } from '#engine/simulation/scenarios/scenarioFile.ts';
+import type { Checked, Json } from '#engine/simulation/scenarios/types.ts';
+import { accept, describeValue, refuse } from '#engine/simulation/scenarios/validation.ts';
 import { getLinkLessonKey, getSiteLessonKey, readLessons } from '../../../state/savedLessons.ts';
 
 /** The lesson that a URL requests, and its storage key. */

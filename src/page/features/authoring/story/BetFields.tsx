@@ -1,6 +1,6 @@
 import { useId } from 'react';
-import { MAX_ANSWERS, MAX_TEXT_LENGTHS } from '../../../simulation/scenarios/shape.ts';
-import type { AnswerOption } from '../../../simulation/scenarios/types.ts';
+import { MAX_ANSWERS, MAX_TEXT_LENGTHS } from '#engine/simulation/scenarios/shape.ts';
+import type { AnswerOption } from '#engine/simulation/scenarios/types.ts';
 import type { Bet } from './edits.ts';
 import { StaleNotice, TextField } from './fields.tsx';
 import styles from './StoryEditor.module.css';

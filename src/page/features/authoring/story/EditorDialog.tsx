@@ -1,8 +1,8 @@
 import { useState } from 'react';
-import { microsToMs } from '../../../simulation/kernel/time.ts';
-import { getStoryText } from '../../../simulation/scenarios/authorsText.ts';
-import { sortedJson } from '../../../simulation/scenarios/json.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import { getStoryText } from '#engine/simulation/scenarios/authorsText.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { PLAYGROUND_PANEL_ID } from '../../../state/panelIds.ts';
 import { Button, Dialog } from '../../../ui/index.ts';
 import { useSessionStore } from '../../session/useSession.ts';

@@ -1,9 +1,9 @@
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
-import { formatMs } from '../../../format/duration.ts';
-import { formatCounted } from '../../../format/format.ts';
-import type { OpenedLink } from '../../../simulation/scenarios/linkFormat.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
-import { asSentence } from '../../../simulation/scenarios/validation.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import type { OpenedLink } from '#engine/simulation/scenarios/linkFormat.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { asSentence } from '#engine/simulation/scenarios/validation.ts';
 import { getPermanentUrl } from '../../../state/absoluteUrl.ts';
 import { saveBookmark } from '../../../state/bookmarks.ts';
 import { createRunKey } from '../../../state/drafts.ts';

@@ -1,5 +1,5 @@
-import { formatMoment } from '../../../format/clock.ts';
-import { MAX_TEXT_LENGTHS } from '../../../simulation/scenarios/shape.ts';
+import { formatMoment } from '#common/format/clock.ts';
+import { MAX_TEXT_LENGTHS } from '#engine/simulation/scenarios/shape.ts';
 import { IconButton, TrashIcon } from '../../../ui/index.ts';
 import story from '../../story/Story.module.css';
 import { getStopMicros, type TimedStop } from '../../story/steps.ts';

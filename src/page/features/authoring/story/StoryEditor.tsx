@@ -1,10 +1,10 @@
 import { type ReactNode, useEffect, useEffectEvent, useMemo, useState } from 'react';
-import { formatMoment } from '../../../format/clock.ts';
-import { microsToMs, msToMicros } from '../../../simulation/kernel/time.ts';
-import type { Address, Micros } from '../../../simulation/kernel/types.ts';
-import { DAY_MS } from '../../../simulation/scenarios/commands.ts';
-import { MAX_STOP_TARGETS, MAX_STOPS, MAX_TEXT_LENGTHS } from '../../../simulation/scenarios/shape.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import { formatMoment } from '#common/format/clock.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import { DAY_MS } from '#engine/simulation/scenarios/commands.ts';
+import { MAX_STOP_TARGETS, MAX_STOPS, MAX_TEXT_LENGTHS } from '#engine/simulation/scenarios/shape.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { Button, NumberField, PlusIcon } from '../../../ui/index.ts';
 import { useUndo } from '../../../ui/useUndo.tsx';
 import type { OpenedStory } from '../../story/openedStory.ts';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { getHistoryEntryId } from '../../../state/historyEntries.ts';
 import { lazyComponent } from '../../../ui/index.ts';
 import { getScenarioAuthor } from '../../share/scenarioAuthor.ts';

@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useState } from 'react';
-import { msToMicros } from '../../../simulation/kernel/time.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
-import type { StoryRequest } from '../../../stories/storyRequest.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { StoryRequest } from '#runs/stories/storyRequest.ts';
 import { type StoryDraft, useStory } from '../../session/analysis/useStory.ts';
 
 /** Debounces a name, so that typing it replays the run once. */

@@ -1,6 +1,6 @@
-import type { Session } from '../../../playback/session.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
-import type { Election } from '../../../worlds/replicated-queue/explanations/electionCard/election.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { Election } from '#worlds/raft/explanations/electionCard/election.ts';
 import { openCard } from '../../session/cards/openCard.ts';
 import { useSessionStore } from '../../session/useSession.ts';
 import { describeResult } from './descriptions.ts';

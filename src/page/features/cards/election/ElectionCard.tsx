@@ -1,11 +1,11 @@
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
-import { seekEvent } from '../../../playback/stepSearch.ts';
-import { withDisplayNames, withDisplayNamesCapitalised } from '../../../simulation/scenarios/names.ts';
+import { withDisplayNames, withDisplayNamesCapitalised } from '#engine/simulation/scenarios/names.ts';
+import { seekEvent } from '#runs/playback/stepSearch.ts';
+import { isCounted, type Moment } from '#worlds/raft/explanations/electionCard/election.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { shownElectionEvents } from '../../../state/sidePanel/cardKeys.ts';
 import { Button, ChevronRightIcon, cx, formatTime, IconButton } from '../../../ui/index.ts';
 import { ChevronLeftIcon } from '../../../ui/moreIcons.tsx';
-import { isCounted, type Moment } from '../../../worlds/replicated-queue/explanations/electionCard/election.ts';
 import { askWhy } from '../../session/askWhy.ts';
 import { openCard } from '../../session/cards/openCard.ts';
 import { useFrame, useSessionStore } from '../../session/useSession.ts';

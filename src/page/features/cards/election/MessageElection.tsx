@@ -1,6 +1,6 @@
-import type { MessageRecord } from '../../../playback/messageHistory.ts';
+import type { MessageRecord } from '#runs/playback/messageHistory.ts';
+import type { RaftMessage } from '#worlds/raft/model/protocol/messages.ts';
 import { Button } from '../../../ui/index.ts';
-import type { RaftMessage } from '../../../worlds/replicated-queue/model/protocol/messages.ts';
 import { openCard } from '../../session/cards/openCard.ts';
 import { useSessionStore } from '../../session/useSession.ts';
 import { listElections } from './readElection.ts';

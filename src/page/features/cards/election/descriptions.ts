@@ -1,12 +1,12 @@
-import { LOSS_REASONS } from '../../../playback/messageHistory.ts';
-import type { DropReason } from '../../../simulation/kernel/trace.ts';
+import type { DropReason } from '#engine/simulation/kernel/trace.ts';
+import { LOSS_REASONS } from '#runs/playback/messageHistory.ts';
 import type {
   Answer,
   Election,
   Ending,
   Objection,
   VoterLine,
-} from '../../../worlds/replicated-queue/explanations/electionCard/election.ts';
+} from '#worlds/raft/explanations/electionCard/election.ts';
 
 /* These texts contain addresses, which the caller replaces with display names. */
 

@@ -1,12 +1,9 @@
-import type { Session } from '../../../playback/session.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
-import type { Election } from '../../../worlds/replicated-queue/explanations/electionCard/election.ts';
-import {
-  ElectionReader,
-  type ElectionStart,
-} from '../../../worlds/replicated-queue/explanations/electionCard/electionReader.ts';
-import { CAST_VOTE, GRANT_VOTE } from '../../../worlds/replicated-queue/model/protocol/rules.ts';
-import type { RaftTraceEntry, RaftView } from '../../../worlds/replicated-queue/model/types.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { Election } from '#worlds/raft/explanations/electionCard/election.ts';
+import { ElectionReader, type ElectionStart } from '#worlds/raft/explanations/electionCard/electionReader.ts';
+import { CAST_VOTE, GRANT_VOTE } from '#worlds/raft/model/protocol/rules.ts';
+import type { RaftTraceEntry, RaftView } from '#worlds/raft/model/types.ts';
 import { hasElections } from '../../session/cards/elections.ts';
 
 /** `event` is the last one that has been replayed. */

@@ -1,9 +1,9 @@
-import { withDisplayNamesCapitalised } from '../../../simulation/scenarios/names.ts';
+import { withDisplayNamesCapitalised } from '#engine/simulation/scenarios/names.ts';
+import { contentInWords } from '#worlds/raft/model/protocol/index.ts';
+import { type EntryFate, type EntryId, getEntryFate } from '#worlds/raft/picture/entryFate.ts';
+import { buildLogGrid, type LogRow, planLogGrid } from '#worlds/raft/picture/logGrid.ts';
+import { getRaftView } from '#worlds/raft/picture/raftView.ts';
 import { cx } from '../../../ui/index.ts';
-import { contentInWords } from '../../../worlds/replicated-queue/model/protocol/index.ts';
-import { type EntryFate, type EntryId, getEntryFate } from '../../../worlds/replicated-queue/picture/entryFate.ts';
-import { buildLogGrid, type LogRow, planLogGrid } from '../../../worlds/replicated-queue/picture/logGrid.ts';
-import { getRaftView } from '../../../worlds/replicated-queue/picture/raftView.ts';
 import { useFrame, useSession, useSessionStore } from '../../session/useSession.ts';
 import styles from '../Cards.module.css';
 import { usePictureHighlight } from '../usePictureHighlight.ts';

@@ -1,7 +1,7 @@
-import type { JobTrace } from '../../../scene/jobTrace.ts';
+import type { JobTrace } from '#engine/scene/jobTrace.ts';
+import { findSubmission } from '#worlds/raft/picture/entryFate.ts';
+import { getRaftView } from '#worlds/raft/picture/raftView.ts';
 import { Button } from '../../../ui/index.ts';
-import { findSubmission } from '../../../worlds/replicated-queue/picture/entryFate.ts';
-import { getRaftView } from '../../../worlds/replicated-queue/picture/raftView.ts';
 import { openCard } from '../../session/cards/openCard.ts';
 import { useSessionStore } from '../../session/useSession.ts';
 import styles from '../Cards.module.css';

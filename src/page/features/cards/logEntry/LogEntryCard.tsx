@@ -1,7 +1,7 @@
+import { type EntryId, findNearestEntry } from '#worlds/raft/picture/entryFate.ts';
+import { getRaftView } from '#worlds/raft/picture/raftView.ts';
 import { Button, ChevronRightIcon, IconButton } from '../../../ui/index.ts';
 import { ChevronLeftIcon } from '../../../ui/moreIcons.tsx';
-import { type EntryId, findNearestEntry } from '../../../worlds/replicated-queue/picture/entryFate.ts';
-import { getRaftView } from '../../../worlds/replicated-queue/picture/raftView.ts';
 import { openCard } from '../../session/cards/openCard.ts';
 import { useFrame, useSession, useSessionStore } from '../../session/useSession.ts';
 import { CardHead } from '../CardHead.tsx';

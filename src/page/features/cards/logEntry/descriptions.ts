@@ -1,4 +1,4 @@
-import type { LogEntryStatus, LogRow } from '../../../worlds/replicated-queue/picture/logGrid.ts';
+import type { LogEntryStatus, LogRow } from '#worlds/raft/picture/logGrid.ts';
 
 /** Describes one cell of a server's row. `name` is the server's display name. */
 export function describeLogCell(row: LogRow, index: number, name: string): string {

@@ -1,7 +1,7 @@
-import type { Session } from '../../../playback/session.ts';
-import type { TraceEntry } from '../../../simulation/kernel/types.ts';
-import { type FirstCommit, findEntryOn } from '../../../worlds/replicated-queue/picture/entryFate.ts';
-import { getRaftView } from '../../../worlds/replicated-queue/picture/raftView.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { Session } from '#runs/playback/session.ts';
+import { type FirstCommit, findEntryOn } from '#worlds/raft/picture/entryFate.ts';
+import { getRaftView } from '#worlds/raft/picture/raftView.ts';
 
 /** By the trace entry of the commit, because looking into the past replays some events. */
 const cache = new WeakMap<TraceEntry, FirstCommit>();

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
-import { viewingToMicros } from '../../../playback/playground.ts';
-import type { Session } from '../../../playback/session.ts';
-import { msToMicros } from '../../../simulation/kernel/time.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { viewingToMicros } from '#runs/playback/playground.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { getPlayground } from '../../../state/worldModules.ts';
 import { Button, cx, Panel } from '../../../ui/index.ts';
 import shared from '../../session/parts/shared.module.css';

@@ -1,7 +1,7 @@
-import type { Run } from '../../../forks/gestures.ts';
-import type { Session } from '../../../playback/session.ts';
-import { getResolvedAddress } from '../../../playback/targets.ts';
-import { msToMicros } from '../../../simulation/kernel/time.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Run } from '#runs/forks/gestures.ts';
+import type { Session } from '#runs/playback/session.ts';
+import { getResolvedAddress } from '#runs/playback/targets.ts';
 import { Checkbox, formatTime } from '../../../ui/index.ts';
 import { useSession, useSessionStore } from '../../session/useSession.ts';
 import { EventList } from '../parts/EventList.tsx';

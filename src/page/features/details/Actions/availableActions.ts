@@ -1,7 +1,7 @@
-import type { Command, WorldView } from '../../../simulation/kernel/types.ts';
-import { hasEffect } from '../../../simulation/scenarios/commands.ts';
-import { withDisplayNames, withDisplayNamesCapitalised } from '../../../simulation/scenarios/names.ts';
-import type { World } from '../../../simulation/scenarios/types.ts';
+import type { Command, WorldView } from '#engine/simulation/kernel/types.ts';
+import { hasEffect } from '#engine/simulation/scenarios/commands.ts';
+import { withDisplayNames, withDisplayNamesCapitalised } from '#engine/simulation/scenarios/names.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
 
 /** An action that is available now and needs no target. */
 export type AvailableAction = { readonly label: string; readonly sentence: string; readonly command: Command };

@@ -1,13 +1,13 @@
-import type { Run } from '../../../forks/gestures.ts';
-import { formatMs } from '../../../format/duration.ts';
-import { microsToMs, msToMicros } from '../../../simulation/kernel/time.ts';
-import type { Command } from '../../../simulation/kernel/types.ts';
-import { isRole } from '../../../simulation/scenarios/addresses.ts';
-import { DAY_MS, getCommands } from '../../../simulation/scenarios/commands.ts';
-import { sortedJson } from '../../../simulation/scenarios/json.ts';
-import { createRecovery, isRecoveryOf } from '../../../simulation/scenarios/recoveries.ts';
-import type { Checked, ScenarioEntry, World } from '../../../simulation/scenarios/types.ts';
-import { accept, refuse } from '../../../simulation/scenarios/validation.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Command } from '#engine/simulation/kernel/types.ts';
+import { isRole } from '#engine/simulation/scenarios/addresses.ts';
+import { DAY_MS, getCommands } from '#engine/simulation/scenarios/commands.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import { createRecovery, isRecoveryOf } from '#engine/simulation/scenarios/recoveries.ts';
+import type { Checked, ScenarioEntry, World } from '#engine/simulation/scenarios/types.ts';
+import { accept, refuse } from '#engine/simulation/scenarios/validation.ts';
+import type { Run } from '#runs/forks/gestures.ts';
 import { listSpans, type Span, TARGET_FIELDS } from './spans.ts';
 
 export type SpanChange = Partial<Pick<Span, 'atMs' | 'durationMs' | 'commands'>>;

@@ -1,9 +1,9 @@
-import type { Run } from '../../../forks/gestures.ts';
-import type { SessionState } from '../../../playback/types.ts';
-import { microsToMs } from '../../../simulation/kernel/time.ts';
-import { setsRow } from '../../../simulation/scenarios/fixRows.ts';
-import { formatCommand } from '../../../simulation/scenarios/formatCommand.ts';
-import type { ScenarioEntry } from '../../../simulation/scenarios/types.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import { setsRow } from '#engine/simulation/scenarios/fixRows.ts';
+import { formatCommand } from '#engine/simulation/scenarios/formatCommand.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import type { Run } from '#runs/forks/gestures.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { nameGesture } from '../../timeline/actionLabels.ts';
 import { listSpans, type Span } from './spans.ts';
 

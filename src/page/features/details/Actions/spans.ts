@@ -1,13 +1,13 @@
-import type { Run } from '../../../forks/gestures.ts';
-import { isFault } from '../../../playback/takeover.ts';
-import { microsToMs, msToMicros } from '../../../simulation/kernel/time.ts';
-import type { Command, Parameters } from '../../../simulation/kernel/types.ts';
-import { isRole } from '../../../simulation/scenarios/addresses.ts';
-import { getCommands } from '../../../simulation/scenarios/commands.ts';
-import { sortedJson } from '../../../simulation/scenarios/json.ts';
-import { isRecoveryOf } from '../../../simulation/scenarios/recoveries.ts';
-import type { ScenarioEntry, World } from '../../../simulation/scenarios/types.ts';
-import { listActions } from '../../../stories/actions.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Command, Parameters } from '#engine/simulation/kernel/types.ts';
+import { isRole } from '#engine/simulation/scenarios/addresses.ts';
+import { getCommands } from '#engine/simulation/scenarios/commands.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import { isRecoveryOf } from '#engine/simulation/scenarios/recoveries.ts';
+import type { ScenarioEntry, World } from '#engine/simulation/scenarios/types.ts';
+import type { Run } from '#runs/forks/gestures.ts';
+import { isFault } from '#runs/playback/takeover.ts';
+import { listActions } from '#runs/stories/actions.ts';
 
 /** One row of the list of actions: a press or a drag, with whatever undoes it. */
 export type Span = {

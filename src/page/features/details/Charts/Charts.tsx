@@ -1,6 +1,6 @@
 import { type MouseEvent, memo, useMemo, useState } from 'react';
-import { layoutChart, valueAt } from '../../../scene/charts/charts.ts';
-import type { ChartSeries } from '../../../simulation/metrics/metric.ts';
+import { layoutChart, valueAt } from '#engine/scene/charts/charts.ts';
+import type { ChartSeries } from '#engine/simulation/metrics/metric.ts';
 import { formatDuration, Panel, VisuallyHidden } from '../../../ui/index.ts';
 import { ChartAxes, formatChartValue } from '../../session/parts/ChartAxes.tsx';
 import shared from '../../session/parts/shared.module.css';

@@ -1,8 +1,8 @@
 import { type ReactNode, useState } from 'react';
-import type { Json } from '../../../simulation/kernel/types.ts';
-import { getSideScenario } from '../../../simulation/scenarios/compare.ts';
-import { getOfferedParameters, hasService } from '../../../simulation/scenarios/services.ts';
-import type { ParameterDescription, Scenario, World } from '../../../simulation/scenarios/types.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import { getOfferedParameters, hasService } from '#engine/simulation/scenarios/services.ts';
+import type { ParameterDescription, Scenario, World } from '#engine/simulation/scenarios/types.ts';
 import { Button, ChevronDownIcon, ChevronRightIcon, NumberField, Panel, RestartIcon } from '../../../ui/index.ts';
 import { isShallowEqual, useSession, useSessionStore } from '../../session/useSession.ts';
 import styles from './Controls.module.css';

@@ -1,8 +1,8 @@
 import { type ReactNode, useId, useState } from 'react';
-import type { Json } from '../../../simulation/kernel/types.ts';
-import { formatParameterValue, getUnitLabel } from '../../../simulation/scenarios/formatParameter.ts';
-import { getSliderMax, restartsRun } from '../../../simulation/scenarios/parameters.ts';
-import type { ParameterDescription } from '../../../simulation/scenarios/types.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import { formatParameterValue, getUnitLabel } from '#engine/simulation/scenarios/formatParameter.ts';
+import { getSliderMax, restartsRun } from '#engine/simulation/scenarios/parameters.ts';
+import type { ParameterDescription } from '#engine/simulation/scenarios/types.ts';
 import { NumberField, Select, Slider, Switch } from '../../../ui/index.ts';
 import { useOptimisticValue } from '../../../ui/useOptimisticValue.ts';
 import styles from './Controls.module.css';

@@ -1,6 +1,6 @@
-import type { Parameters } from '../../../simulation/kernel/types.ts';
-import { getSettingRows } from '../../../vendors/lookup.ts';
-import { STACKS } from '../../../vendors/stacks.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import { getSettingRows } from '#engine/vendors/lookup.ts';
+import { STACKS } from '#engine/vendors/stacks.ts';
 import styles from './Controls.module.css';
 
 type Props = { readonly world: string; readonly setting: string; readonly values: Parameters };

@@ -1,7 +1,7 @@
-import { getSettingName } from '../../../simulation/scenarios/fixRows.ts';
-import type { ParameterDescription } from '../../../simulation/scenarios/types.ts';
+import { getSettingName } from '#engine/simulation/scenarios/fixRows.ts';
+import type { ParameterDescription } from '#engine/simulation/scenarios/types.ts';
+import { getSettingRows, getSpellings, normalizeKey } from '#engine/vendors/lookup.ts';
 import { worldModules } from '../../../state/worldModules.ts';
-import { getSettingRows, getSpellings, normalizeKey } from '../../../vendors/lookup.ts';
 
 /**
  * The parameters whose label, name, vendor's key, choices or playground fixes contain the query, ignoring case and

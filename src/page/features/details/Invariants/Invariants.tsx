@@ -1,8 +1,8 @@
 import { useContext } from 'react';
-import { formatCounted } from '../../../format/format.ts';
-import type { InvariantStatus } from '../../../playback/types.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { capitalize, joinLabel } from '#common/utils/text.ts';
+import type { InvariantStatus } from '#runs/playback/types.ts';
 import { Button, formatDuration, formatTime, Panel, StatusIndicator } from '../../../ui/index.ts';
-import { capitalize, joinLabel } from '../../../utils/text.ts';
 import { queryWeakSpots } from '../../session/analysis/runAnalysisQueries.ts';
 import { CanRevealAnswersContext } from '../../session/answerReveal.ts';
 import { askWhy } from '../../session/askWhy.ts';

@@ -1,5 +1,5 @@
-import type { JobAction, JobLocation, ListedJob } from '../../../simulation/metrics/jobLocations.ts';
-import { getJobName, withDisplayNames } from '../../../simulation/scenarios/names.ts';
+import type { JobAction, JobLocation, ListedJob } from '#engine/simulation/metrics/jobLocations.ts';
+import { getJobName, withDisplayNames } from '#engine/simulation/scenarios/names.ts';
 import { Button, formatDuration, Panel } from '../../../ui/index.ts';
 import { AddressChip, ItemChip } from '../../session/parts/ItemChip.tsx';
 import { PagedJobs } from '../../session/parts/PagedJobs.tsx';

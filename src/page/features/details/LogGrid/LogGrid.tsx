@@ -1,15 +1,15 @@
 import { type KeyboardEvent, type SyntheticEvent, useLayoutEffect, useRef, useState } from 'react';
-import { withDisplayNames, withDisplayNamesCapitalised } from '../../../simulation/scenarios/names.ts';
-import { Panel } from '../../../ui/index.ts';
-import { type Discard, recentDiscards } from '../../../worlds/replicated-queue/model/metrics/discards.ts';
+import { withDisplayNames, withDisplayNamesCapitalised } from '#engine/simulation/scenarios/names.ts';
+import { type Discard, recentDiscards } from '#worlds/raft/model/metrics/discards.ts';
 import {
   buildLogGrid,
   type LogGrid as Grid,
   type LogColumnRange,
   type LogPlan,
   planLogGrid,
-} from '../../../worlds/replicated-queue/picture/logGrid.ts';
-import { getRaftView } from '../../../worlds/replicated-queue/picture/raftView.ts';
+} from '#worlds/raft/picture/logGrid.ts';
+import { getRaftView } from '#worlds/raft/picture/raftView.ts';
+import { Panel } from '../../../ui/index.ts';
 import { describeLogCell, describeReplicationProgress } from '../../cards/logEntry/descriptions.ts';
 import { openCard } from '../../session/cards/openCard.ts';
 import { useElementSize } from '../../session/parts/useElementSize.ts';

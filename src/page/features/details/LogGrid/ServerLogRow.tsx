@@ -1,15 +1,9 @@
 import { type CSSProperties, memo } from 'react';
-import { getTermHue } from '../../../scene/parts/hue.ts';
-import { withDisplayNamesCapitalised } from '../../../simulation/scenarios/names.ts';
-import type { World } from '../../../simulation/scenarios/types.ts';
+import { getTermHue } from '#engine/scene/parts/hue.ts';
+import { withDisplayNamesCapitalised } from '#engine/simulation/scenarios/names.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
+import type { DiscardedCell, LogCell, LogColumnRange, LogPlan, LogRow } from '#worlds/raft/picture/logGrid.ts';
 import { VisuallyHidden } from '../../../ui/index.ts';
-import type {
-  DiscardedCell,
-  LogCell,
-  LogColumnRange,
-  LogPlan,
-  LogRow,
-} from '../../../worlds/replicated-queue/picture/logGrid.ts';
 import { describeLogCell, describeReplicationProgress, formatServerRole } from '../../cards/logEntry/descriptions.ts';
 import { AddressChip } from '../../session/parts/ItemChip.tsx';
 import { COLUMN_REM, getColumnOffsetRem } from './columns.ts';

@@ -1,4 +1,4 @@
-import type { LogColumnRange, LogPlan } from '../../../worlds/replicated-queue/picture/logGrid.ts';
+import type { LogColumnRange, LogPlan } from '#worlds/raft/picture/logGrid.ts';
 
 /** In rem, so that it scales with the font size. Must match the stylesheet. */
 export const COLUMN_REM = 4;

@@ -1,7 +1,7 @@
 import type { Key, ReactNode } from 'react';
-import type { EventLogRow } from '../../../playback/types.ts';
-import type { Micros } from '../../../simulation/kernel/types.ts';
-import type { Sentence } from '../../../simulation/scenarios/types.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { Sentence } from '#engine/simulation/scenarios/types.ts';
+import type { EventLogRow } from '#runs/playback/types.ts';
 import { cx, formatTime } from '../../../ui/index.ts';
 import { usePauseAndSeek } from '../../session/parts/usePauseAndSeek.ts';
 import { useSession, useSessionStore } from '../../session/useSession.ts';

@@ -1,5 +1,5 @@
-import type { Exercise } from '../../../worlds/shared/exercises/exercise.ts';
-import type { Program } from '../../../worlds/shared/programs/program.ts';
+import type { Exercise } from '#worlds/common/exercises/exercise.ts';
+import type { Program } from '#worlds/common/programs/program.ts';
 import type { CodeApi } from './protocol.ts';
 
 export const GLOBALS = [

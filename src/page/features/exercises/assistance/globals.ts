@@ -1,4 +1,4 @@
-import { CONSOLE_METHODS } from '../../../grader/guest/contract.ts';
+import { CONSOLE_METHODS } from '#runs/grader/guest/contract.ts';
 import type { CodeApi } from './protocol.ts';
 
 /* Instead of the DOM's and Node's declarations, the editor has only what the sandbox has (`grader/guest`). */

@@ -1,6 +1,6 @@
 import { typescriptLanguage } from '@codemirror/lang-javascript';
-import { explainMissingBuiltIn, SUPPLIED_MEMBERS } from '../../../grader/sandbox/missingBuiltIns.ts';
-import { findClosestMatch } from '../../../simulation/scenarios/validation.ts';
+import { findClosestMatch } from '#engine/simulation/scenarios/validation.ts';
+import { explainMissingBuiltIn, SUPPLIED_MEMBERS } from '#runs/grader/sandbox/missingBuiltIns.ts';
 import { listGlobalNames } from './globals.ts';
 import type { CodeApi, Problem } from './protocol.ts';
 import { describeUnknown } from './wording.ts';

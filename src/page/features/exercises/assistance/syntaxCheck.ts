@@ -1,7 +1,7 @@
 import { parse } from 'acorn';
-import { RuleCodeError } from '../../../grader/ruleCodeError.ts';
-import { transpile } from '../../../grader/sandbox/transpile.ts';
-import { capitalize } from '../../../utils/text.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { RuleCodeError } from '#runs/grader/ruleCodeError.ts';
+import { transpile } from '#runs/grader/sandbox/transpile.ts';
 import type { Problem } from './protocol.ts';
 
 /** It uses the grader's own transpiler, so a mark says what *Run* would say. Only the first error counts. */

@@ -1,4 +1,4 @@
-import { findClosestMatch } from '../../../simulation/scenarios/validation.ts';
+import { findClosestMatch } from '#engine/simulation/scenarios/validation.ts';
 
 /** More names than these don't fit a tooltip. */
 const MAX_LISTED_NAMES = 8;

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
-import type { Challenge } from '../../../curriculum/challenge.ts';
-import type { RunResult } from '../../../simulation/scenarios/runResult.ts';
+import type { Challenge } from '#engine/curriculum/challenge.ts';
+import type { RunResult } from '#engine/simulation/scenarios/runResult.ts';
 import { getLoadedWorld } from '../../../state/catalogues.ts';
 import { StatusIcon } from '../../../ui/index.ts';
 import { ParameterControl } from '../../details/Controls/ParameterControl.tsx';

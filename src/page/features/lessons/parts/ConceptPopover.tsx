@@ -1,4 +1,4 @@
-import { concepts } from '../../../curriculum/reference/concepts.ts';
+import { concepts } from '#engine/curriculum/reference/concepts.ts';
 import { Popover } from '../../../ui/index.ts';
 import styles from './parts.module.css';
 

@@ -1,8 +1,8 @@
 import { Fragment, type ReactNode, useState } from 'react';
-import { type InlineNode, parseMarkup } from '../../../curriculum/markup.ts';
-import { fillPlaceholder, type ValueSource } from '../../../curriculum/placeholders.ts';
-import { parseValueReference } from '../../../curriculum/scenarioValue.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import { type InlineNode, parseMarkup } from '#engine/curriculum/markup.ts';
+import { fillPlaceholder, type ValueSource } from '#engine/curriculum/placeholders.ts';
+import { parseValueReference } from '#engine/curriculum/scenarioValue.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { usePreset } from '../../../state/useCatalogue.ts';
 import { lazyComponent } from '../../../ui/index.ts';
 import { useIsPlainProjector } from '../projectorContext.ts';

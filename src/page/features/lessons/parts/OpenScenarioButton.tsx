@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
-import { isSameScenario } from '../../../simulation/scenarios/scenario.ts';
-import type { StageView } from '../../../simulation/scenarios/stageView.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import { isSameScenario } from '#engine/simulation/scenarios/scenario.ts';
+import type { StageView } from '#engine/simulation/scenarios/stageView.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { Button, CheckIcon, PlayIcon } from '../../../ui/index.ts';
 import { useSession } from '../../session/useSession.ts';
 import { useLessonHost } from '../lessonContext.ts';

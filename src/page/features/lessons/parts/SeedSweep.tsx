@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from 'react';
-import type { Challenge, ChallengeGoal } from '../../../curriculum/challenge.ts';
-import type { RunResult } from '../../../simulation/scenarios/runResult.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { getErrorMessage } from '#common/utils/values.ts';
+import type { Challenge, ChallengeGoal } from '#engine/curriculum/challenge.ts';
+import type { RunResult } from '#engine/simulation/scenarios/runResult.ts';
 import { Button } from '../../../ui/index.ts';
-import { sumBy } from '../../../utils/math.ts';
-import { getErrorMessage } from '../../../utils/values.ts';
 import { getGoalTestScenario, useChallengeSettings } from '../challengeSettings.ts';
 import { runBatch } from '../runBatch.ts';
 import { useStepTask } from '../stepTask.ts';

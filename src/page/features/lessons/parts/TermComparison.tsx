@@ -1,4 +1,4 @@
-import type { WorkshopContent } from '../../../curriculum/workshop.ts';
+import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
 import styles from './parts.module.css';
 
 /** Maps Lockstep's terms to those of systems that the reader may know. */

@@ -1,11 +1,11 @@
 import { useEffect, useRef, useState } from 'react';
-import { SAVE_TAKE_HOME } from '../../../curriculum/takeHome.ts';
-import { DOTNET, TECH_STACK_NAMES, TECH_STACKS, type TechStack } from '../../../recipes/techStack.ts';
+import { formatList } from '#common/utils/text.ts';
+import { SAVE_TAKE_HOME } from '#engine/curriculum/takeHome.ts';
+import { DOTNET, TECH_STACK_NAMES, TECH_STACKS, type TechStack } from '#engine/recipes/techStack.ts';
 import { findPublishedUrl } from '../../../state/publishedUrl.ts';
 import { saveFile } from '../../../state/saveFile.ts';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
 import { Button, Dialog, StatusLine } from '../../../ui/index.ts';
-import { formatList } from '../../../utils/text.ts';
 import { saveTechStack, useTechStack } from '../../recipes/techStackStore.ts';
 import { usePlan } from '../planContext.ts';
 import { useStepTask } from '../stepTask.ts';

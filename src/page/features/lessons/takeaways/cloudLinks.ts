@@ -1,6 +1,6 @@
-import { type CloudService, cloudTable } from '../../../curriculum/reference/cloud.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { type CloudService, cloudTable } from '#engine/curriculum/reference/cloud.ts';
 import { getCloudHref } from '../../../state/serviceLinks.ts';
-import { capitalize } from '../../../utils/text.ts';
 
 const PROVIDERS = [
   ['aws', 'AWS'],

@@ -1,5 +1,5 @@
 import { createContext } from 'react';
-import type { WorkshopContent } from '../../../curriculum/workshop.ts';
+import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
 
 export type PlayedCustomLesson = {
   /** Its key in this browser's storage. */

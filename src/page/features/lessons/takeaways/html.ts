@@ -1,4 +1,4 @@
-import { escapeHtml } from '../../../utils/text.ts';
+import { escapeHtml } from '#common/utils/text.ts';
 import { formatWorkTag, WORK_PAGE_TAG } from '../../work/workPage.ts';
 import type { Authored, Block, Inline, Line } from './document.ts';
 

@@ -1,4 +1,4 @@
-import { escapeMarkdown, toFencedBlock } from '../../../utils/markdown.ts';
+import { escapeMarkdown, toFencedBlock } from '#common/utils/markdown.ts';
 import type { Block, Inline, Line } from './document.ts';
 
 /** Without a `siteUrl`, a link becomes its title. */

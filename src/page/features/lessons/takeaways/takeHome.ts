@@ -1,8 +1,8 @@
-import { describeCheck } from '../../../recipes/checks.ts';
-import { type FixCode, getFixRecipe } from '../../../recipes/fixCode.ts';
-import { describeMissingCode } from '../../../recipes/markdown.ts';
-import { TECH_STACK_NAMES, type TechStack } from '../../../recipes/techStack.ts';
-import { formatList, joinLabel } from '../../../utils/text.ts';
+import { formatList, joinLabel } from '#common/utils/text.ts';
+import { describeCheck } from '#engine/recipes/checks.ts';
+import { type FixCode, getFixRecipe } from '#engine/recipes/fixCode.ts';
+import { describeMissingCode } from '#engine/recipes/markdown.ts';
+import { TECH_STACK_NAMES, type TechStack } from '#engine/recipes/techStack.ts';
 import type { Answer, FixSection, Mistake, Takeaways } from './collect.ts';
 import { type Block, codeBlock, type Line, list, paragraph, section, withInlineCode } from './document.ts';
 

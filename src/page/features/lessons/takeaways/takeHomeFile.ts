@@ -1,4 +1,4 @@
-import { asSentence } from '../../../simulation/scenarios/validation.ts';
+import { asSentence } from '#engine/simulation/scenarios/validation.ts';
 import { collectWork } from '../../work/storedWork.ts';
 import { formatWorkFile } from '../../work/workFile.ts';
 import { getLessonSteps } from '../lessonSteps.ts';

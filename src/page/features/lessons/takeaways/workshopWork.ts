@@ -1,12 +1,12 @@
-import type { Lesson } from '../../../curriculum/lesson.ts';
-import { getReplacedRuns, getTextFields, isPlayed, type Step } from '../../../curriculum/step.ts';
-import type { WorkshopContent } from '../../../curriculum/workshop.ts';
+import type { Lesson } from '#engine/curriculum/lesson.ts';
+import { getReplacedRuns, getTextFields, isPlayed, type Step } from '#engine/curriculum/step.ts';
+import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
+import { getForWorld } from '#worlds/registry/ids.ts';
+import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
 import { getAnswerKey } from '../../../state/answerKeys.ts';
 import { getBetKey } from '../../../state/bets.ts';
 import { getLessonPlaceKey } from '../../../state/customLessonPlace.ts';
 import { findTextKey, getCodeKey, getGuessKey, getLessonTextKey, getRuleKey } from '../../../state/texts/textKeys.ts';
-import { getForWorld } from '../../../worlds/registry/ids.ts';
-import { PLAYGROUNDS } from '../../../worlds/registry/playgrounds.ts';
 import type { Entry } from '../../work/entries.ts';
 import { findRun, listSteps } from './collect.ts';
 

@@ -1,8 +1,8 @@
 import { type ReactNode, useEffect, useRef } from 'react';
-import { formatAddress } from '../../../simulation/kernel/addresses.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { CastVoteQuestion } from '#worlds/raft/model/protocol/rules.ts';
 import { Button, cx, isTyping, useIsPhone } from '../../../ui/index.ts';
-import { capitalize } from '../../../utils/text.ts';
-import type { CastVoteQuestion } from '../../../worlds/replicated-queue/model/protocol/rules.ts';
 import styles from './VoteCard.module.css';
 
 /** Shows the facts that Raft's voting rule uses, with buttons to grant or deny the vote. */

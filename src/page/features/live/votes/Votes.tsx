@@ -1,6 +1,6 @@
-import { answerQuestion, getOpenQuestion } from '../../../playback/openQuestion.ts';
+import { answerQuestion, getOpenQuestion } from '#runs/playback/openQuestion.ts';
+import type { CastVoteQuestion } from '#worlds/raft/model/protocol/rules.ts';
 import { usePresenter } from '../../../state/liveSession.ts';
-import type { CastVoteQuestion } from '../../../worlds/replicated-queue/model/protocol/rules.ts';
 import { useSession, useSessionStore } from '../../session/useSession.ts';
 import { VoteCard } from './VoteCard.tsx';
 

@@ -1,5 +1,5 @@
-import type { Session } from '../../../playback/session.ts';
-import type { LinkView } from '../../../simulation/scenarios/linkFormat.ts';
+import type { LinkView } from '#engine/simulation/scenarios/linkFormat.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { getPermanentUrl, type LiveHost } from '../../../state/absoluteUrl.ts';
 import { isRound } from '../../../state/gameRound.ts';
 import { useRememberedLog } from '../../../state/importedLogStore.ts';

@@ -1,13 +1,13 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
-import { getTitleWithService } from '../../../simulation/scenarios/services.ts';
-import { areComparable, sideBySide } from '../../../simulation/scenarios/sideBySide.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import { getTitleWithService } from '#engine/simulation/scenarios/services.ts';
+import { areComparable, sideBySide } from '#engine/simulation/scenarios/sideBySide.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { ScenarioBand, ScenarioRow } from '#worlds/registry/scenarios/scenarioBands.prepared.ts';
 import { getCurrentTitle, getLoadedPreset, getPairedScenarios } from '../../../state/catalogues.ts';
 import { isRound } from '../../../state/gameRound.ts';
 import { to } from '../../../state/route.ts';
 import { isChangedRun } from '../../../state/scenarioChanges.ts';
 import { ChevronDownIcon, cx, lazyModule, Menu, MenuButton, type MenuItem, type MenuProps } from '../../../ui/index.ts';
-import type { ScenarioBand, ScenarioRow } from '../../../worlds/registry/scenarios/scenarioBands.prepared.ts';
 import { usePanelStore } from '../../lessons/panelStore.ts';
 import { useAuthoredText } from '../../session/useAuthoredText.ts';
 import { useSession, useSessionStore } from '../../session/useSession.ts';
@@ -51,7 +51,7 @@ export function ScenarioMenuButton({ label, title, className, firstItems }: Scen
   );
 }
 
-const listModule = lazyModule(() => import('../../../worlds/registry/scenarios/scenarioBands.prepared.ts'));
+const listModule = lazyModule(() => import('#worlds/registry/scenarios/scenarioBands.prepared.ts'));
 
 /** The scenario list, which is not part of the first load. Until it has arrived, the menu does without it. */
 function useScenarioBands(): readonly ScenarioBand[] {

@@ -1,5 +1,5 @@
 import type { ComponentType } from 'react';
-import type { StageView } from '../../../simulation/scenarios/stageView.ts';
+import type { StageView } from '#engine/simulation/scenarios/stageView.ts';
 import {
   ChevronDownIcon,
   MenuButton,

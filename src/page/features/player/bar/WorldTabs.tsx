@@ -1,13 +1,13 @@
 import type { MouseEvent } from 'react';
-import { isPlaygroundPreset } from '../../../simulation/scenarios/playgroundPreset.ts';
+import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
+import { findForWorld, inWorldOrder } from '#worlds/registry/ids.ts';
+import { PLAYGROUNDS, type WorldTab } from '#worlds/registry/playgrounds.ts';
 import { describeSolved, useLearningPath } from '../../../state/learningPath.ts';
 import { toPlaygroundLink } from '../../../state/links.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { navigate } from '../../../state/navigation.ts';
 import { openPlaygroundTab, openWorldTab } from '../../../state/playgroundTabs.ts';
 import { useIsPhone } from '../../../ui/index.ts';
-import { findForWorld, inWorldOrder } from '../../../worlds/registry/ids.ts';
-import { PLAYGROUNDS, type WorldTab } from '../../../worlds/registry/playgrounds.ts';
 import { useSession } from '../../session/useSession.ts';
 import { ScenarioMenuButton, useRunTitle } from './ScenarioMenu.tsx';
 import styles from './TopBar.module.css';

@@ -1,7 +1,7 @@
+import { findForWorld } from '#worlds/registry/ids.ts';
+import { listProgramIds } from '#worlds/registry/programIds.ts';
+import { TOUR_OF_WORLD } from '#worlds/registry/tours.ts';
 import { to } from '../../../state/route.ts';
-import { findForWorld } from '../../../worlds/registry/ids.ts';
-import { listProgramIds } from '../../../worlds/registry/programIds.ts';
-import { TOUR_OF_WORLD } from '../../../worlds/registry/tours.ts';
 import { useSession } from '../../session/useSession.ts';
 
 /** The open world's last program, or the list of programs if it has none. */

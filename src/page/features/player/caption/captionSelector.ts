@@ -1,11 +1,11 @@
-import type { Caption } from '../../../narration/types.ts';
-import type { WhySubject } from '../../../narration/why.ts';
-import { getSpeedFactor } from '../../../playback/slowMotion.ts';
-import { findStopAt } from '../../../playback/stops.ts';
-import type { Frame, SessionActions, SessionState } from '../../../playback/types.ts';
-import { msToMicros } from '../../../simulation/kernel/time.ts';
-import type { Micros } from '../../../simulation/kernel/types.ts';
-import { formatCommand } from '../../../simulation/scenarios/formatCommand.ts';
+import type { Caption } from '#engine/narration/types.ts';
+import type { WhySubject } from '#engine/narration/why.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { formatCommand } from '#engine/simulation/scenarios/formatCommand.ts';
+import { getSpeedFactor } from '#runs/playback/slowMotion.ts';
+import { findStopAt } from '#runs/playback/stops.ts';
+import type { Frame, SessionActions, SessionState } from '#runs/playback/types.ts';
 import { hasBegun } from '../../../state/runProgress.ts';
 import { formatDuration } from '../../../ui/index.ts';
 

@@ -1,10 +1,10 @@
-import type { Caption, Narration, NarrationOptions } from '../../../narration/types.ts';
-import type { Session } from '../../../playback/session.ts';
-import type { SessionState } from '../../../playback/types.ts';
-import { msToMicros } from '../../../simulation/kernel/time.ts';
-import type { Micros } from '../../../simulation/kernel/types.ts';
-import { getSideScenario } from '../../../simulation/scenarios/compare.ts';
-import type { Scenario, SideName, World } from '../../../simulation/scenarios/types.ts';
+import type { Caption, Narration, NarrationOptions } from '#engine/narration/types.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import type { Scenario, SideName, World } from '#engine/simulation/scenarios/types.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { hasBegun } from '../../../state/runProgress.ts';
 import { requestCaptions } from './requestCaptions.ts';
 
@@ -13,7 +13,7 @@ type Narrate = (scenario: Scenario, world: World, options: NarrationOptions) => 
 /** Main-thread fallback for environments without workers. Set by `loadNarration`. */
 let narrateOnMainThread: Narrate | undefined;
 export const loadNarration = async (): Promise<void> => {
-  narrateOnMainThread = (await import('../../../analysis/narrate.ts')).narrateWithinLimit;
+  narrateOnMainThread = (await import('#runs/analysis/narrate.ts')).narrateWithinLimit;
 };
 
 type NarrationRequest = Pick<SessionState, 'scenario' | 'speed' | 'isAutoSpeed'>;

@@ -1,9 +1,9 @@
-import { type CaptionWindow, getCaptionWindows, joinWindows } from '../../../narration/captionWindow.ts';
-import type { Caption } from '../../../narration/types.ts';
-import type { SessionState } from '../../../playback/types.ts';
-import type { Micros } from '../../../simulation/kernel/types.ts';
-import { findFirstScriptDifference, haveSameStart } from '../../../simulation/scenarios/runDifference.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import { type CaptionWindow, getCaptionWindows, joinWindows } from '#engine/narration/captionWindow.ts';
+import type { Caption } from '#engine/narration/types.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { findFirstScriptDifference, haveSameStart } from '#engine/simulation/scenarios/runDifference.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { findCaptionAt } from './captionTrack.ts';
 import { requestCaptions } from './requestCaptions.ts';
 

@@ -1,4 +1,4 @@
-import type { AnalysisResponse } from '../../../analysis/worker.ts';
+import type { AnalysisResponse } from '#runs/analysis/worker.ts';
 import { checkForNewVersion, NewVersionError } from '../../../ui/index.ts';
 import { retryWithBackoff } from '../../../ui/retryWithBackoff.ts';
 import { type AnalysisRequestBody, requestAnalysis } from '../../session/analysis/analysisClient.ts';

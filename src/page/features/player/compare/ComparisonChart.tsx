@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
-import type { Session } from '../../../playback/session.ts';
-import type { SessionState } from '../../../playback/types.ts';
-import { layoutChart } from '../../../scene/charts/charts.ts';
-import type { ChartSeries } from '../../../simulation/metrics/metric.ts';
+import { layoutChart } from '#engine/scene/charts/charts.ts';
+import type { ChartSeries } from '#engine/simulation/metrics/metric.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { listHeadlineMetrics } from '../../session/comparisonHeadline.ts';
 import { ChartAxes } from '../../session/parts/ChartAxes.tsx';
 import { useElementSize } from '../../session/parts/useElementSize.ts';

@@ -1,7 +1,7 @@
 import { useEffect, useId, useLayoutEffect, useRef } from 'react';
-import type { Session } from '../../../playback/session.ts';
-import { describeTargetMismatch } from '../../../playback/targets.ts';
-import { SIDES } from '../../../simulation/scenarios/compare.ts';
+import { SIDES } from '#engine/simulation/scenarios/compare.ts';
+import type { Session } from '#runs/playback/session.ts';
+import { describeTargetMismatch } from '#runs/playback/targets.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { getWorldModule } from '../../../state/worldModules.ts';
 import { Button, cx, useMediaQuery } from '../../../ui/index.ts';

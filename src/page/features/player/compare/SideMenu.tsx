@@ -1,7 +1,7 @@
-import { getSideScenario } from '../../../simulation/scenarios/compare.ts';
-import { sortedJson } from '../../../simulation/scenarios/json.ts';
-import { getOfferedParameters } from '../../../simulation/scenarios/services.ts';
-import type { ParameterDescription, Scenario, SideName, World } from '../../../simulation/scenarios/types.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import { getOfferedParameters } from '#engine/simulation/scenarios/services.ts';
+import type { ParameterDescription, Scenario, SideName, World } from '#engine/simulation/scenarios/types.ts';
 import { getLoadedPreset, getPairedScenarios } from '../../../state/catalogues.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { MenuButton, type MenuItem } from '../../../ui/index.ts';

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
-import type { Session } from '../../../playback/session.ts';
-import { SIDES } from '../../../simulation/scenarios/compare.ts';
-import type { SideName } from '../../../simulation/scenarios/types.ts';
+import { SIDES } from '#engine/simulation/scenarios/compare.ts';
+import type { SideName } from '#engine/simulation/scenarios/types.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { hasBegun } from '../../../state/runProgress.ts';
 import { cx } from '../../../ui/index.ts';
 import { getTabId, Tab } from '../../../ui/TabList.tsx';
-import type { Outcome } from '../../../worlds/shared/picture/outcome.ts';
 import { formatSideHeadline } from '../../session/comparisonHeadline.ts';
 import { releasePointerFocus } from '../../session/releasePointerFocus.ts';
 import { SessionContext, useSession, useSessionStore, useUnthrottledSession } from '../../session/useSession.ts';

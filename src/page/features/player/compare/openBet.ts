@@ -1,9 +1,9 @@
-import type { SessionState } from '../../../playback/types.ts';
-import { SIDES } from '../../../simulation/scenarios/compare.ts';
-import type { SideName } from '../../../simulation/scenarios/types.ts';
+import { SIDES } from '#engine/simulation/scenarios/compare.ts';
+import type { SideName } from '#engine/simulation/scenarios/types.ts';
+import type { SessionState } from '#runs/playback/types.ts';
+import { QUESTION_SIDES } from '#worlds/registry/scenarios/questionSides.ts';
 import { getLoadedPreset } from '../../../state/catalogues.ts';
 import { hasBegun } from '../../../state/runProgress.ts';
-import { QUESTION_SIDES } from '../../../worlds/registry/scenarios/questionSides.ts';
 import { usePanelStore } from '../../lessons/panelStore.ts';
 import { useSession } from '../../session/useSession.ts';
 

@@ -1,5 +1,5 @@
-import { getSideScenario } from '../../../simulation/scenarios/compare.ts';
-import { isPlaygroundId } from '../../../simulation/scenarios/playgroundPreset.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import { isPlaygroundId } from '#engine/simulation/scenarios/playgroundPreset.ts';
 import { getLoadedPreset } from '../../../state/catalogues.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { useSession, useSessionStore } from '../../session/useSession.ts';

@@ -1,5 +1,5 @@
-import type { Session } from '../../../playback/session.ts';
-import type { Outcome } from '../../../worlds/shared/picture/outcome.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { findDifferingOutcome } from '../../session/comparisonHeadline.ts';
 import { useSession } from '../../session/useSession.ts';
 

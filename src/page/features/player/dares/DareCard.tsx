@@ -1,6 +1,6 @@
 import { type MouseEvent, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { applyTerms } from '../../../simulation/scenarios/terms.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
 import { describeSolved, useLearningPath } from '../../../state/learningPath.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { Button, ChevronRightIcon, cx, MenuButton, useIsPhone, VisuallyHidden } from '../../../ui/index.ts';

@@ -1,4 +1,4 @@
-import { applyTerms } from '../../../simulation/scenarios/terms.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
 import { openSheet } from '../../../state/sidePanel/sidePanel.ts';
 import { CheckIcon, ChevronRightIcon, cx, VisuallyHidden } from '../../../ui/index.ts';
 import { useSession } from '../../session/useSession.ts';

@@ -1,12 +1,12 @@
 import { createStore } from 'zustand/vanilla';
-import { DareTracker } from '../../../dares/dareTracker.ts';
-import type { DareProgress } from '../../../dares/judge.ts';
-import { getEntryMicros } from '../../../playback/editableScenario.ts';
-import type { Session } from '../../../playback/session.ts';
-import type { SessionState } from '../../../playback/types.ts';
-import type { Micros } from '../../../simulation/kernel/types.ts';
-import { sortedJson } from '../../../simulation/scenarios/json.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { DareTracker } from '#runs/dares/dareTracker.ts';
+import type { DareProgress } from '#runs/dares/judge.ts';
+import { getEntryMicros } from '#runs/playback/editableScenario.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { saveBookmark } from '../../../state/bookmarks.ts';
 import {
   getChosenDareKey,

@@ -1,7 +1,7 @@
-import { countSamplesBefore, type DareTracker } from '../../../dares/dareTracker.ts';
-import type { DareProgress } from '../../../dares/judge.ts';
-import { toPlaygroundRun } from '../../../forks/playgroundRun.ts';
-import type { Session } from '../../../playback/session.ts';
+import { countSamplesBefore, type DareTracker } from '#runs/dares/dareTracker.ts';
+import type { DareProgress } from '#runs/dares/judge.ts';
+import { toPlaygroundRun } from '#runs/forks/playgroundRun.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { getPlayground } from '../../../state/worldModules.ts';
 import { runInSlices } from '../../../ui/runInSlices.ts';
 import { dareTrackers } from '../../session/dareTrackers.ts';

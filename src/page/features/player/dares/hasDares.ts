@@ -1,4 +1,4 @@
-import type { SessionState } from '../../../playback/types.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { listDareIds } from '../../../state/viewLink.ts';
 
 export const hasDares = ({ isPlayground, scenario }: SessionState): boolean =>

@@ -1,8 +1,8 @@
-import { getEntryMicros } from '../../../playback/editableScenario.ts';
-import type { Session } from '../../../playback/session.ts';
-import type { Micros } from '../../../simulation/kernel/types.ts';
-import { sortedJson } from '../../../simulation/scenarios/json.ts';
-import type { Scenario, ScenarioEntry } from '../../../simulation/scenarios/types.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { getEntryMicros } from '#runs/playback/editableScenario.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { readTabValue, writeTabValue } from '../../../state/tabStorage.ts';
 
 const STORAGE_KEY = 'lockstep.ownActions';

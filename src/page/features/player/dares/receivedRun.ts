@@ -1,16 +1,16 @@
 import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { getEntryMicros } from '../../../playback/editableScenario.ts';
-import { toPlaygroundState } from '../../../playback/playground.ts';
-import type { Session } from '../../../playback/session.ts';
-import { sortedJson } from '../../../simulation/scenarios/json.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import { maxOf } from '#common/utils/math.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { getEntryMicros } from '#runs/playback/editableScenario.ts';
+import { toPlaygroundState } from '#runs/playback/playground.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { getLoadedPreset } from '../../../state/catalogues.ts';
 import { readDrafts } from '../../../state/drafts.ts';
 import { isTooLongForLink } from '../../../state/links.ts';
 import { useFollowing, usePresenter } from '../../../state/liveSession.ts';
 import { openLink } from '../../../state/openLink.ts';
-import { maxOf } from '../../../utils/math.ts';
 import { useSessionStore } from '../../session/useSession.ts';
 import { getOwnActions } from './ownActions.ts';
 

@@ -1,9 +1,9 @@
 import { useStore } from 'zustand';
-import { describeNeed } from '../../../dares/describeNeed.ts';
+import { describeNeed } from '#runs/dares/describeNeed.ts';
+import type { MetricId } from '#worlds/registry/metricIds.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { readChosenDare, toSolvedId, useSolvedDares } from '../../../state/solvedDares.ts';
 import { useStored } from '../../../state/storage.ts';
-import type { MetricId } from '../../../worlds/registry/metricIds.ts';
 import { usePlayground } from '../../controls/usePlayground.ts';
 import { useSession, useSessionStore } from '../../session/useSession.ts';
 import { getDareStore } from './dareStore.ts';

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type RefObject, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
-import type { Session } from '../../../playback/session.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { isOwnLessonKey, useLessonPosition } from '../../../state/lessonPosition.ts';
 import type { DetailsTabId, OpenDetails } from '../../../state/sidePanel/sidePanel.machine.ts';
 import { closeDetails, openDetails } from '../../../state/sidePanel/sidePanel.ts';

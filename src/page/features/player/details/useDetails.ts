@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useLayoutEffect } from 'react';
-import type { SessionState } from '../../../playback/types.ts';
-import type { OpenedLink } from '../../../simulation/scenarios/linkFormat.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import type { OpenedLink } from '#engine/simulation/scenarios/linkFormat.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { usePositionStore } from '../../../state/positionStore.ts';
 import { hasBegun } from '../../../state/runProgress.ts';

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import type { AnswerOption, Scenario } from '../../../simulation/scenarios/types.ts';
+import type { AnswerOption, Scenario } from '#engine/simulation/scenarios/types.ts';
 import { usePresenter } from '../../../state/liveSession.ts';
 import { AnswerButtons } from '../../../ui/AnswerButtons.tsx';
 import { useIsPhone } from '../../../ui/index.ts';

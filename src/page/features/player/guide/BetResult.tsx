@@ -1,4 +1,4 @@
-import type { AnswerOption, Scenario } from '../../../simulation/scenarios/types.ts';
+import type { AnswerOption, Scenario } from '#engine/simulation/scenarios/types.ts';
 import { CheckIcon, CrossIcon, VisuallyHidden } from '../../../ui/index.ts';
 import { useAuthoredText } from '../../session/useAuthoredText.ts';
 import styles from './BetResult.module.css';

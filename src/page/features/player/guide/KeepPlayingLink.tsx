@@ -1,6 +1,6 @@
-import { canBePlayground } from '../../../playback/playground.ts';
-import { hasService } from '../../../simulation/scenarios/services.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import { hasService } from '#engine/simulation/scenarios/services.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { canBePlayground } from '#runs/playback/playground.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { usePanelStore } from '../../lessons/panelStore.ts';
 import { useSession } from '../../session/useSession.ts';

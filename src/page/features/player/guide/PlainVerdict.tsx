@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import { getLogFindings } from '../../../simulation/log-evidence/finding.ts';
-import type { AnswerOption, Scenario } from '../../../simulation/scenarios/types.ts';
+import { getLogFindings } from '#engine/simulation/log-evidence/finding.ts';
+import type { AnswerOption, Scenario } from '#engine/simulation/scenarios/types.ts';
 import { useAuthoredText } from '../../session/useAuthoredText.ts';
 import { useIsSharedRun, useSession } from '../../session/useSession.ts';
 import { BetResult } from './BetResult.tsx';

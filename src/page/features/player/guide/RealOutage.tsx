@@ -1,7 +1,7 @@
-import { onCallPreset } from '../../../simulation/scenarios/onCall.ts';
+import { onCallPreset } from '#engine/simulation/scenarios/onCall.ts';
+import { findOutage } from '#worlds/registry/outages.ts';
 import { getLoadedPreset } from '../../../state/catalogues.ts';
 import { LinkButton } from '../../../ui/index.ts';
-import { findOutage } from '../../../worlds/registry/outages.ts';
 import styles from './text.module.css';
 
 export type RealOutageProps = { readonly preset: string | undefined };

@@ -1,5 +1,5 @@
-import { SERVICE_FACTS, type ServiceId } from '../../../curriculum/reference/services.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import { SERVICE_FACTS, type ServiceId } from '#engine/curriculum/reference/services.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { renderInlineCode } from '../../../ui/inlineCode.tsx';
 import { useSession } from '../../session/useSession.ts';
 import styles from './text.module.css';

@@ -1,9 +1,9 @@
 import { useEffect, useEffectEvent, useMemo } from 'react';
-import type { ReplayKind } from '../../../config-check/replayTexts.ts';
-import { REPLAY_VERDICTS } from '../../../config-check/replayVerdicts.ts';
-import type { Phase } from '../../../curriculum/step.ts';
-import { getPageAddress } from '../../../failures/pageId.ts';
-import { type JsonObject, sortedJson } from '../../../simulation/scenarios/json.ts';
+import type { Phase } from '#engine/curriculum/step.ts';
+import { getPageAddress } from '#engine/failures/pageId.ts';
+import { type JsonObject, sortedJson } from '#engine/simulation/scenarios/json.ts';
+import type { ReplayKind } from '#tools/config-check/replayTexts.ts';
+import { REPLAY_VERDICTS } from '#tools/config-check/replayVerdicts.ts';
 import { useReplayOrigin } from '../../../state/replayOrigin.ts';
 import { to } from '../../../state/route.ts';
 import { hasBegun } from '../../../state/runProgress.ts';

@@ -1,9 +1,9 @@
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
-import type { Phase } from '../../../curriculum/step.ts';
-import type { VerdictFix } from '../../../curriculum/verdict.ts';
-import { getErrorGroups } from '../../../simulation/log-evidence/errorGroup.ts';
-import { getLogFindings } from '../../../simulation/log-evidence/finding.ts';
-import { isOnCall } from '../../../simulation/scenarios/onCall.ts';
+import type { Phase } from '#engine/curriculum/step.ts';
+import type { VerdictFix } from '#engine/curriculum/verdict.ts';
+import { getErrorGroups } from '#engine/simulation/log-evidence/errorGroup.ts';
+import { getLogFindings } from '#engine/simulation/log-evidence/finding.ts';
+import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
 import { getQuestionPreset, hasBet, readBet, saveBet } from '../../../state/bets.ts';
 import { isRound } from '../../../state/gameRound.ts';
 import { useRememberedLog } from '../../../state/importedLogStore.ts';

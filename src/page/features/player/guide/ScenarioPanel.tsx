@@ -1,13 +1,13 @@
 import { useEffect, useMemo } from 'react';
-import { findReplayKind } from '../../../config-check/replayTexts.ts';
-import type { Phase } from '../../../curriculum/step.ts';
-import type { VerdictFix } from '../../../curriculum/verdict.ts';
-import { findGuardedTitle, isOnCall } from '../../../simulation/scenarios/onCall.ts';
+import type { Phase } from '#engine/curriculum/step.ts';
+import type { VerdictFix } from '#engine/curriculum/verdict.ts';
+import { findGuardedTitle, isOnCall } from '#engine/simulation/scenarios/onCall.ts';
+import { findReplayKind } from '#tools/config-check/replayTexts.ts';
+import { lessonDefaults } from '#worlds/registry/workshops/lessonDefaults.prepared.ts';
 import { getCatalogue, getLoadedPreset } from '../../../state/catalogues.ts';
 import { setShownPlace } from '../../../state/positionStore.ts';
 import { differsFromBaseline } from '../../../state/scenarioChanges.ts';
 import { lazyExport, lazyModule, RestartIcon } from '../../../ui/index.ts';
-import { lessonDefaults } from '../../../worlds/registry/workshops/lessonDefaults.prepared.ts';
 import type { PanelAction } from '../../lessons/panelStore.ts';
 import { useSession, useSessionStore } from '../../session/useSession.ts';
 import { getScenarioAuthor } from '../../share/scenarioAuthor.ts';

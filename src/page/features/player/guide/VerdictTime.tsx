@@ -1,6 +1,6 @@
-import { quotesMetric } from '../../../curriculum/placeholders.ts';
-import type { RunVerdict } from '../../../curriculum/verdict.ts';
-import { formatDuration } from '../../../format/duration.ts';
+import { formatDuration } from '#common/format/duration.ts';
+import { quotesMetric } from '#engine/curriculum/placeholders.ts';
+import type { RunVerdict } from '#engine/curriculum/verdict.ts';
 import type { VerdictMoment } from '../../session/playToVerdict.ts';
 import { useSession } from '../../session/useSession.ts';
 import styles from './text.module.css';

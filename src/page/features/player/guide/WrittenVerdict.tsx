@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
-import { getVerdictCode, type RunVerdict, type VerdictFix, type Verdicts } from '../../../curriculum/verdict.ts';
-import { getSettingsTable } from '../../../curriculum/verdictSettings.ts';
-import { DOTNET } from '../../../recipes/techStack.ts';
-import { describeCheckers } from '../../../simulation/invariants/checker.ts';
-import { getSideScenario } from '../../../simulation/scenarios/compare.ts';
-import { isStep } from '../../../simulation/scenarios/stageActions.ts';
-import type { Scenario, World } from '../../../simulation/scenarios/types.ts';
+import { getVerdictCode, type RunVerdict, type VerdictFix, type Verdicts } from '#engine/curriculum/verdict.ts';
+import { getSettingsTable } from '#engine/curriculum/verdictSettings.ts';
+import { DOTNET } from '#engine/recipes/techStack.ts';
+import { describeCheckers } from '#engine/simulation/invariants/checker.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import { isStep } from '#engine/simulation/scenarios/stageActions.ts';
+import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
 import { getShownView } from '../../../state/offeredViews.ts';
 import { usePositionStore } from '../../../state/positionStore.ts';
 import { Label } from '../../../ui/Label.tsx';

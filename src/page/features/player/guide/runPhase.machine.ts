@@ -1,5 +1,5 @@
 import { assign, setup } from 'xstate';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 
 /** The run that a verdict is about. The verdict stays when the user plays on, but not when they change the run. */
 export type FinishedRun = {

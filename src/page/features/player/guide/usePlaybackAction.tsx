@@ -1,8 +1,8 @@
 import { useStore } from 'zustand';
-import type { Session } from '../../../playback/session.ts';
-import type { SessionState } from '../../../playback/types.ts';
-import { isOnCall } from '../../../simulation/scenarios/onCall.ts';
-import { isStep } from '../../../simulation/scenarios/stageActions.ts';
+import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
+import { isStep } from '#engine/simulation/scenarios/stageActions.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { hasBet } from '../../../state/bets.ts';
 import { isRound } from '../../../state/gameRound.ts';
 import { usePositionStore } from '../../../state/positionStore.ts';

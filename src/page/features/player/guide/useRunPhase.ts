@@ -1,8 +1,8 @@
 import { useEffect, useLayoutEffect, useReducer, useState } from 'react';
 import { transition } from 'xstate';
-import type { Phase } from '../../../curriculum/step.ts';
-import type { SessionState } from '../../../playback/types.ts';
-import { isOnCall } from '../../../simulation/scenarios/onCall.ts';
+import type { Phase } from '#engine/curriculum/step.ts';
+import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { getQuestionPreset, hasBet } from '../../../state/bets.ts';
 import { isRound, isRoundOver } from '../../../state/gameRound.ts';
 import { useFollowing } from '../../../state/liveSession.ts';

@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { isRound } from '../../../state/gameRound.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import type { VerdictRule } from '../../../state/runProgress.ts';

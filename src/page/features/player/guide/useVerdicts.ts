@@ -1,7 +1,7 @@
 import { useEffect, useReducer } from 'react';
+import { worldLoaders } from '#worlds/registry/loaders.ts';
 import { lazyModule } from '../../../ui/index.ts';
 import { retryWithBackoff } from '../../../ui/retryWithBackoff.ts';
-import { worldLoaders } from '../../../worlds/registry/loaders.ts';
 
 const modules = new Map(
   Object.entries(worldLoaders).map(([world, { outcome }]) => [

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import type { RunVerdict } from '../../../curriculum/verdict.ts';
-import type { WhySubject } from '../../../narration/why.ts';
+import type { RunVerdict } from '#engine/curriculum/verdict.ts';
+import type { WhySubject } from '#engine/narration/why.ts';
 import { isRound } from '../../../state/gameRound.ts';
 import { CheckIcon, cx, WarningIcon } from '../../../ui/index.ts';
 import { askWhy } from '../../session/askWhy.ts';

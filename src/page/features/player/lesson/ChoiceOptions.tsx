@@ -1,8 +1,8 @@
 import type { CSSProperties } from 'react';
-import { formatCounted } from '../../../format/format.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { sum } from '#common/utils/math.ts';
 import answerStyles from '../../../ui/AnswerButtons.module.css';
 import { CheckIcon, CrossIcon, cx, VisuallyHidden } from '../../../ui/index.ts';
-import { sum } from '../../../utils/math.ts';
 import type { OptionRun } from '../../lessons/choiceRuns.ts';
 import { OptionText } from '../../lessons/parts/OptionText.tsx';
 import styles from './ChoiceOptions.module.css';

@@ -1,9 +1,9 @@
 import { type ReactNode, useEffect, useEffectEvent, useMemo, useState } from 'react';
-import type { Choice } from '../../../curriculum/choice.ts';
-import type { FixStep, RunStep } from '../../../curriculum/step.ts';
-import { findFix } from '../../../curriculum/verdict.ts';
-import type { Poll } from '../../../live-protocol/messages.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import type { Choice } from '#engine/curriculum/choice.ts';
+import type { FixStep, RunStep } from '#engine/curriculum/step.ts';
+import { findFix } from '#engine/curriculum/verdict.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { Poll } from '#runs/live-protocol/messages.ts';
 import { getLoadedPreset } from '../../../state/catalogues.ts';
 import { saveChoice } from '../../../state/choices.ts';
 import { updateStepState, useStepState } from '../../../state/lessonPosition.ts';

@@ -1,5 +1,5 @@
-import type { CloserLook } from '../../../curriculum/step.ts';
-import { afterSeek } from '../../../playback/session.ts';
+import type { CloserLook } from '#engine/curriculum/step.ts';
+import { afterSeek } from '#runs/playback/session.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { sendToPanel } from '../../../state/sidePanel/sidePanel.ts';
 import { openCard } from '../../session/cards/openCard.ts';

@@ -1,5 +1,5 @@
 import { useEffect, useMemo } from 'react';
-import { findStep, getLessonPath } from '../../../curriculum/lessonPath.ts';
+import { findStep, getLessonPath } from '#engine/curriculum/lessonPath.ts';
 import { saveLessonPlace } from '../../../state/customLessonPlace.ts';
 import { type LessonPosition, setLessonState, useStepState } from '../../../state/lessonPosition.ts';
 import { getSavedLessonLink, readLessons, type SavedLesson } from '../../../state/savedLessons.ts';

@@ -1,4 +1,4 @@
-import type { Goal } from '../../../curriculum/goal.ts';
+import type { Goal } from '#engine/curriculum/goal.ts';
 import { CheckIcon, CrossIcon, VisuallyHidden } from '../../../ui/index.ts';
 import type { JudgedFigure, TunedAttempt } from '../../lessons/tunedAttempt.ts';
 import styles from './FailedAttempts.module.css';

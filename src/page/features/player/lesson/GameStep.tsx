@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import { createPortal } from 'react-dom';
-import type { Phase, RunStep } from '../../../curriculum/step.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import type { Phase, RunStep } from '#engine/curriculum/step.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { hasBegun } from '../../../state/runProgress.ts';
 import { RoomScores } from '../../game/RoomScores.tsx';
 import { useRoomGame } from '../../game/useRoomGame.ts';

@@ -1,9 +1,9 @@
 import { type ReactNode, useEffect, useEffectEvent, useId } from 'react';
-import type { Goal } from '../../../curriculum/goal.ts';
-import type { Poll } from '../../../live-protocol/messages.ts';
-import { countTries } from '../../../live-protocol/submissions.ts';
-import { getStageActions } from '../../../simulation/scenarios/stageActions.ts';
-import type { StageAction } from '../../../simulation/scenarios/types.ts';
+import type { Goal } from '#engine/curriculum/goal.ts';
+import { getStageActions } from '#engine/simulation/scenarios/stageActions.ts';
+import type { StageAction } from '#engine/simulation/scenarios/types.ts';
+import type { Poll } from '#runs/live-protocol/messages.ts';
+import { countTries } from '#runs/live-protocol/submissions.ts';
 import { useParticipant } from '../../../state/liveSession.ts';
 import { Button, cx, useIsPhone } from '../../../ui/index.ts';
 import { BreakButton } from '../../controls/Controls.tsx';

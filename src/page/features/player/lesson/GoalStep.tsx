@@ -1,9 +1,9 @@
 import { type ReactNode, useEffect, useEffectEvent, useMemo, useState } from 'react';
-import type { Goal } from '../../../curriculum/goal.ts';
-import type { RunStep } from '../../../curriculum/step.ts';
-import type { Poll } from '../../../live-protocol/messages.ts';
-import { getStageActions } from '../../../simulation/scenarios/stageActions.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import type { Goal } from '#engine/curriculum/goal.ts';
+import type { RunStep } from '#engine/curriculum/step.ts';
+import { getStageActions } from '#engine/simulation/scenarios/stageActions.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { Poll } from '#runs/live-protocol/messages.ts';
 import { useStepState } from '../../../state/lessonPosition.ts';
 import { useFollowing, useLiveSession } from '../../../state/liveSession.ts';
 import { useShownPoll } from '../../../state/pollStore.ts';

@@ -1,11 +1,11 @@
 import { type ReactNode, useEffect, useEffectEvent, useLayoutEffect, useMemo, useState } from 'react';
-import type { Lesson } from '../../../curriculum/lesson.ts';
-import { getLessonPath, type PlacedStep } from '../../../curriculum/lessonPath.ts';
-import { getReplacedRuns, isPlayed, type Phase } from '../../../curriculum/step.ts';
-import { isRecap, offersTakeHome } from '../../../curriculum/takeHome.ts';
-import { getStepPicture, type WorkshopContent } from '../../../curriculum/workshop.ts';
-import { isSameScenario } from '../../../simulation/scenarios/scenario.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import type { Lesson } from '#engine/curriculum/lesson.ts';
+import { getLessonPath, type PlacedStep } from '#engine/curriculum/lessonPath.ts';
+import { getReplacedRuns, isPlayed, type Phase } from '#engine/curriculum/step.ts';
+import { isRecap, offersTakeHome } from '#engine/curriculum/takeHome.ts';
+import { getStepPicture, type WorkshopContent } from '#engine/curriculum/workshop.ts';
+import { isSameScenario } from '#engine/simulation/scenarios/scenario.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { isRound } from '../../../state/gameRound.ts';
 import { getSavedViewMs } from '../../../state/historyEntries.ts';
 import type { OpenLesson } from '../../../state/lessonQuery.ts';

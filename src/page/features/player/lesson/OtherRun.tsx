@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { Phase } from '../../../curriculum/step.ts';
+import type { Phase } from '#engine/curriculum/step.ts';
 import { OtherRunNotice } from '../../lessons/parts/OtherRunNotice.tsx';
 import { useSession } from '../../session/useSession.ts';
 import { RunPanel } from '../guide/RunPanel.tsx';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { FixStep, RunStep } from '../../../curriculum/step.ts';
+import type { FixStep, RunStep } from '#engine/curriculum/step.ts';
 import { setPastStepText, useStepState } from '../../../state/lessonPosition.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { OtherRunNotice } from '../../lessons/parts/OtherRunNotice.tsx';

@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent } from 'react';
-import type { Phase } from '../../../curriculum/step.ts';
+import type { Phase } from '#engine/curriculum/step.ts';
 import { Button, ChevronRightIcon } from '../../../ui/index.ts';
 import type { PanelAction } from '../../lessons/panelStore.ts';
 import styles from './PlaygroundStep.module.css';

@@ -1,4 +1,4 @@
-import type { Step } from '../../../curriculum/step.ts';
+import type { Step } from '#engine/curriculum/step.ts';
 import { lazyComponent } from '../../../ui/index.ts';
 import { type PanelAction, usePanelControls } from '../../lessons/panelStore.ts';
 import { hideProgram, useShownProgram } from '../../presenter/shownProgram.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useLayoutEffect, useState } from 'react';
-import type { LessonPath } from '../../../curriculum/lessonPath.ts';
-import { buildsProgram, type ProgramStep } from '../../../curriculum/step.ts';
+import type { LessonPath } from '#engine/curriculum/lessonPath.ts';
+import { buildsProgram, type ProgramStep } from '#engine/curriculum/step.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { lazyComponent } from '../../../ui/index.ts';
 import { type PanelAction, usePanelControls } from '../../lessons/panelStore.ts';

@@ -1,4 +1,4 @@
-import type { RunStep } from '../../../curriculum/step.ts';
+import type { RunStep } from '#engine/curriculum/step.ts';
 import { useStepScenario } from '../../lessons/stepRun.ts';
 import { PlayedStep } from './PlayedStep.tsx';
 import { getPlainRun } from './stepOpening.ts';

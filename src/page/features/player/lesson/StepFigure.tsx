@@ -1,5 +1,5 @@
-import type { ReadStep } from '../../../curriculum/step.ts';
-import type { WorkshopContent } from '../../../curriculum/workshop.ts';
+import type { ReadStep } from '#engine/curriculum/step.ts';
+import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
 import { LadderTable } from '../../exercises/LadderTable.tsx';
 import { PolicyTable } from '../../exercises/PolicyTable.tsx';
 import { PhotoUploadFigure } from '../../lessons/parts/PhotoUploadFigure.tsx';

@@ -1,11 +1,11 @@
 import { useEffect, useEffectEvent, useMemo, useState } from 'react';
-import { formatFullChecklist } from '../../../curriculum/checklist.ts';
-import { PLAYGROUND_STEP_ID } from '../../../curriculum/lesson.ts';
-import type { AskStep, CodeStep, ReadStep } from '../../../curriculum/step.ts';
-import { isRecap, SAVE_TAKE_HOME } from '../../../curriculum/takeHome.ts';
-import type { WorkshopContent } from '../../../curriculum/workshop.ts';
-import type { ProgramId } from '../../../simulation/programs/programId.ts';
-import { isPlaygroundPreset } from '../../../simulation/scenarios/playgroundPreset.ts';
+import { formatFullChecklist } from '#engine/curriculum/checklist.ts';
+import { PLAYGROUND_STEP_ID } from '#engine/curriculum/lesson.ts';
+import type { AskStep, CodeStep, ReadStep } from '#engine/curriculum/step.ts';
+import { isRecap, SAVE_TAKE_HOME } from '#engine/curriculum/takeHome.ts';
+import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
+import type { ProgramId } from '#engine/simulation/programs/programId.ts';
+import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
 import { setPastStepText, updateStepState, useStepState } from '../../../state/lessonPosition.ts';
 import { useFollowing, useParticipant, usePresenter } from '../../../state/liveSession.ts';
 import { usePositionStore } from '../../../state/positionStore.ts';

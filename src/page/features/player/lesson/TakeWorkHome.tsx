@@ -1,10 +1,10 @@
 import { type ComponentProps, useState } from 'react';
-import type { Lesson } from '../../../curriculum/lesson.ts';
-import { getLessonPath } from '../../../curriculum/lessonPath.ts';
-import { resolvePlan } from '../../../curriculum/resolvePlan.ts';
-import { isRecap, SAVE_TAKE_HOME } from '../../../curriculum/takeHome.ts';
-import type { WorkshopContent } from '../../../curriculum/workshop.ts';
-import type { ProgramId } from '../../../simulation/programs/programId.ts';
+import type { Lesson } from '#engine/curriculum/lesson.ts';
+import { getLessonPath } from '#engine/curriculum/lessonPath.ts';
+import { resolvePlan } from '#engine/curriculum/resolvePlan.ts';
+import { isRecap, SAVE_TAKE_HOME } from '#engine/curriculum/takeHome.ts';
+import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
+import type { ProgramId } from '#engine/simulation/programs/programId.ts';
 import { Button, Dialog, DownloadIcon, lazyComponent } from '../../../ui/index.ts';
 import { findBuiltProgram } from '../../lessons/builtProgram.ts';
 import { getLessonSteps } from '../../lessons/lessonSteps.ts';

@@ -1,5 +1,5 @@
-import { findStep, type LessonPath, type PlacedStep } from '../../../curriculum/lessonPath.ts';
-import { getReplacedRuns, isPlayed } from '../../../curriculum/step.ts';
+import { findStep, type LessonPath, type PlacedStep } from '#engine/curriculum/lessonPath.ts';
+import { getReplacedRuns, isPlayed } from '#engine/curriculum/step.ts';
 import type { OpenLesson } from '../../../state/lessonQuery.ts';
 
 /**

@@ -1,7 +1,7 @@
-import { isPlayed, type Step } from '../../../curriculum/step.ts';
-import type { Verdicts } from '../../../curriculum/verdict.ts';
-import { msToMicros } from '../../../simulation/kernel/time.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import { isPlayed, type Step } from '#engine/curriculum/step.ts';
+import type { Verdicts } from '#engine/curriculum/verdict.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { getLoadedPreset, getLoadedWorld } from '../../../state/catalogues.ts';
 import { isRound } from '../../../state/gameRound.ts';
 import type { VerdictRule } from '../../../state/runProgress.ts';

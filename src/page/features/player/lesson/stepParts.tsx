@@ -1,6 +1,6 @@
-import type { PlacedStep } from '../../../curriculum/lessonPath.ts';
-import type { Phase, Step } from '../../../curriculum/step.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import type { PlacedStep } from '#engine/curriculum/lessonPath.ts';
+import type { Phase, Step } from '#engine/curriculum/step.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { cx } from '../../../ui/index.ts';
 import { Byline } from '../../authoring/Byline.tsx';

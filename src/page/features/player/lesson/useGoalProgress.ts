@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
+import { isObject } from '#common/utils/values.ts';
 import { getHistoryEntryId } from '../../../state/historyEntries.ts';
 import { readTabValue, writeTabValue } from '../../../state/tabStorage.ts';
-import { isObject } from '../../../utils/values.ts';
 import { getDistinctAttempts, type TunedAttempt } from '../../lessons/tunedAttempt.ts';
 
 const STORAGE_KEY = 'lockstep.goal';

@@ -1,8 +1,8 @@
 import { useEffect, useMemo } from 'react';
-import { getPlanKeys, parsePlan } from '../../../curriculum/plan.ts';
-import { describeAdditions, listPlanProblems } from '../../../curriculum/planNotices.ts';
-import { type ResolvedPlan, resolvePlan } from '../../../curriculum/resolvePlan.ts';
-import type { WorkshopContent } from '../../../curriculum/workshop.ts';
+import { getPlanKeys, parsePlan } from '#engine/curriculum/plan.ts';
+import { describeAdditions, listPlanProblems } from '#engine/curriculum/planNotices.ts';
+import { type ResolvedPlan, resolvePlan } from '#engine/curriculum/resolvePlan.ts';
+import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
 import type { OpenLesson } from '../../../state/lessonQuery.ts';
 import { useSession, useSessionStore } from '../../session/useSession.ts';
 

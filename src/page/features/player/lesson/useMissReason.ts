@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { Goal, MissReason } from '../../../curriculum/goal.ts';
+import type { Goal, MissReason } from '#engine/curriculum/goal.ts';
 import type { VerdictRule } from '../../../state/runProgress.ts';
 import { findMissReason } from '../../lessons/goalAttempt.ts';
 import { playToVerdict } from '../../session/playToVerdict.ts';

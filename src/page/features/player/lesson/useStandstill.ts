@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
-import type { Goal } from '../../../curriculum/goal.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import type { Goal } from '#engine/curriculum/goal.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { getStandstillMicros } from '../../lessons/goalAttempt.ts';
 import { useSession, useSessionStore } from '../../session/useSession.ts';

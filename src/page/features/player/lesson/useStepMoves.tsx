@@ -1,7 +1,7 @@
-import { FIX_LABEL, getLessonPath, type PlacedStep } from '../../../curriculum/lessonPath.ts';
-import { isChoiceAfter } from '../../../curriculum/step.ts';
-import type { WorkshopContent } from '../../../curriculum/workshop.ts';
-import { asSentence } from '../../../simulation/scenarios/validation.ts';
+import { FIX_LABEL, getLessonPath, type PlacedStep } from '#engine/curriculum/lessonPath.ts';
+import { isChoiceAfter } from '#engine/curriculum/step.ts';
+import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
+import { asSentence } from '#engine/simulation/scenarios/validation.ts';
 import { LOAD_FAILED_NOTICE } from '../../../state/catalogues.ts';
 import type { StepState } from '../../../state/lessonPosition.ts';
 import { discardDetails } from '../../../state/sidePanel/sidePanel.ts';

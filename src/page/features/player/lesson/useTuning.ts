@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import type { Phase } from '../../../curriculum/step.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import type { Phase } from '#engine/curriculum/step.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { useSession, useSessionStore } from '../../session/useSession.ts';
 
 export type Tuning = {

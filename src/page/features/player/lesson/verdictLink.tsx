@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { FixStep, RunStep } from '../../../curriculum/step.ts';
+import type { FixStep, RunStep } from '#engine/curriculum/step.ts';
 import styles from '../guide/text.module.css';
 import { CloserLookLink } from './CloserLookLink.tsx';
 import { DetourLinks, type StepProps } from './stepParts.tsx';

@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import { createPortal } from 'react-dom';
-import { isPlaygroundPreset } from '../../../simulation/scenarios/playgroundPreset.ts';
+import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
 import { usePlayedCustomLesson } from '../../../state/lessonPosition.ts';
 import type { OpenLesson } from '../../../state/lessonQuery.ts';
 import { useIsPhone } from '../../../ui/index.ts';

@@ -1,6 +1,6 @@
-import { readSlider } from '../../../simulation/scenarios/sliders.ts';
+import { readSlider } from '#engine/simulation/scenarios/sliders.ts';
+import type { PlaygroundButton } from '#worlds/common/picture/setup.ts';
 import { useIsPhone } from '../../../ui/index.ts';
-import type { PlaygroundButton } from '../../../worlds/shared/picture/setup.ts';
 import { BreakSlider } from '../../controls/BreakSlider.tsx';
 import { BreakControls, ControlGroup, RepairButtons } from '../../controls/Controls.tsx';
 import { FixControls } from '../../controls/FixControls.tsx';

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
+import { exercises } from '#worlds/registry/exercises.ts';
 import { allowCode, useIsCodeAllowed } from '../../../state/allowedCodeStore.ts';
 import { Button, PopoverButton } from '../../../ui/index.ts';
-import { exercises } from '../../../worlds/registry/exercises.ts';
 import { rerecordRule, rerecordRuleOnChange } from '../../exercises/ruleRecording.ts';
 import { replaceRule } from '../../exercises/savedRule.ts';
 import { useSession, useSessionStore } from '../../session/useSession.ts';

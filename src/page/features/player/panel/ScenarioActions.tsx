@@ -1,10 +1,10 @@
 import { memo, useMemo, useState } from 'react';
-import type { SessionState } from '../../../playback/types.ts';
-import { getStageActions } from '../../../simulation/scenarios/stageActions.ts';
+import { getStageActions } from '#engine/simulation/scenarios/stageActions.ts';
+import type { SessionState } from '#runs/playback/types.ts';
+import type { PlaygroundButton } from '#worlds/common/picture/setup.ts';
 import { useIsCodeAllowed } from '../../../state/allowedCodeStore.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { lazyComponent } from '../../../ui/index.ts';
-import type { PlaygroundButton } from '../../../worlds/shared/picture/setup.ts';
 import { BreakControls, ControlGroup } from '../../controls/Controls.tsx';
 import { type Controls, toControls } from '../../controls/controls.ts';
 import { usePanelStore } from '../../lessons/panelStore.ts';

@@ -1,6 +1,6 @@
+import { findForWorld } from '#worlds/registry/ids.ts';
+import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
 import { Segmented } from '../../../ui/index.ts';
-import { findForWorld } from '../../../worlds/registry/ids.ts';
-import { PLAYGROUNDS } from '../../../worlds/registry/playgrounds.ts';
 import { useSession } from '../../session/useSession.ts';
 import styles from './PlaygroundPanel.module.css';
 

@@ -1,12 +1,12 @@
 import { useRef, useState } from 'react';
-import { getChangeSubject } from '../../../forks/counterfactual/changeSubject.ts';
-import { isFelt } from '../../../playback/scoreboard.ts';
-import { applyTerms, MAX_NAME_LENGTHS } from '../../../simulation/scenarios/terms.ts';
-import type { World } from '../../../simulation/scenarios/types.ts';
+import { uncapitalize } from '#common/utils/text.ts';
+import { applyTerms, MAX_NAME_LENGTHS } from '#engine/simulation/scenarios/terms.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
+import { getChangeSubject } from '#runs/forks/counterfactual/changeSubject.ts';
+import { isFelt } from '#runs/playback/scoreboard.ts';
+import { formatOutcome } from '#worlds/common/picture/outcome.ts';
 import { useWhyQuery } from '../../../state/sidePanel/sidePanel.ts';
 import { cx, useIsPhone } from '../../../ui/index.ts';
-import { uncapitalize } from '../../../utils/text.ts';
-import { formatOutcome } from '../../../worlds/shared/picture/outcome.ts';
 import type { Line, Meter } from '../../session/score/scoreReading.ts';
 import { useSession, useSessionStore } from '../../session/useSession.ts';
 import { askAboutScore } from './askAboutScore.ts';

@@ -1,6 +1,6 @@
-import type { Session } from '../../../playback/session.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { getPlayground } from '../../../state/worldModules.ts';
-import type { Outcome } from '../../../worlds/shared/picture/outcome.ts';
 import { askWhyOfScore } from '../../session/askWhy.ts';
 import { counterfactualModule, readRunningCounterfactual } from '../../session/counterfactual/useCounterfactual.ts';
 import { readQuestion } from '../../session/score/scoreQuestion.ts';

@@ -1,4 +1,4 @@
-import type { Session } from '../../../playback/session.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { askWhyOfStatus } from '../../session/askWhy.ts';
 import { getRecentMicros, replaySince } from '../../session/score/alarmReading.ts';
 import type { Status } from './status.ts';

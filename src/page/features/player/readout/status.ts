@@ -1,7 +1,7 @@
-import type { Phase } from '../../../curriculum/step.ts';
-import type { Session } from '../../../playback/session.ts';
-import type { SessionState } from '../../../playback/types.ts';
-import { isOnCall } from '../../../simulation/scenarios/onCall.ts';
+import type { Phase } from '#engine/curriculum/step.ts';
+import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { hasBet } from '../../../state/bets.ts';
 import { isRound } from '../../../state/gameRound.ts';
 import { hasBegun } from '../../../state/runProgress.ts';

@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent, useState } from 'react';
-import { spellOut } from '../../../format/spoken.ts';
+import { spellOut } from '#common/format/spoken.ts';
 import { Button } from '../../../ui/index.ts';
 import styles from './Readout.module.css';
 

@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
 import { shallow } from 'zustand/shallow';
-import type { CounterfactualResult } from '../../../forks/counterfactual/counterfactual.ts';
-import { getScoreMicros } from '../../../playback/scoreboard.ts';
-import type { Session } from '../../../playback/session.ts';
+import type { CounterfactualResult } from '#runs/forks/counterfactual/counterfactual.ts';
+import { getScoreMicros } from '#runs/playback/scoreboard.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { Playground } from '#worlds/common/picture/playground.ts';
 import { getPlayground } from '../../../state/worldModules.ts';
-import type { Playground } from '../../../worlds/shared/picture/playground.ts';
 import { usePlayground } from '../../controls/usePlayground.ts';
 import { readRunningCounterfactual, useCounterfactual } from '../../session/counterfactual/useCounterfactual.ts';
 import { findRaisedAlarm } from '../../session/score/alarmReading.ts';

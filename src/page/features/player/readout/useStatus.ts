@@ -1,5 +1,5 @@
 import { useRef } from 'react';
-import type { Session } from '../../../playback/session.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { usePositionStore } from '../../../state/positionStore.ts';
 import { usePanelStore } from '../../lessons/panelStore.ts';
 import { useSession, useUnthrottledSession } from '../../session/useSession.ts';

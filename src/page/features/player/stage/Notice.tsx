@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useState } from 'react';
-import type { SessionState } from '../../../playback/types.ts';
-import type { OpenedLink } from '../../../simulation/scenarios/linkFormat.ts';
-import { applyTerms } from '../../../simulation/scenarios/terms.ts';
-import { describeUnusedSettings } from '../../../simulation/scenarios/unusedSettings.ts';
+import type { OpenedLink } from '#engine/simulation/scenarios/linkFormat.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
+import { describeUnusedSettings } from '#engine/simulation/scenarios/unusedSettings.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { CloseIcon } from '../../../ui/index.ts';
 import { useIsPlainProjector } from '../../lessons/projectorContext.ts';
 import { getRefusal } from '../../session/refusal.ts';

@@ -1,5 +1,5 @@
 import { type ComponentType, memo } from 'react';
-import type { StageView } from '../../../simulation/scenarios/stageView.ts';
+import type { StageView } from '#engine/simulation/scenarios/stageView.ts';
 import { lazyComponent, lazyExport, lazyModule } from '../../../ui/index.ts';
 import { PanelBoundary } from '../../session/PanelBoundary.tsx';
 import { useSecondSession } from '../../session/useSecondSession.ts';

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { StageView } from '../../../simulation/scenarios/stageView.ts';
+import type { StageView } from '#engine/simulation/scenarios/stageView.ts';
 import { getShownView } from '../../../state/offeredViews.ts';
 import { discardDetails, useSidePanel } from '../../../state/sidePanel/sidePanel.ts';
 import { useIsPhone } from '../../../ui/index.ts';

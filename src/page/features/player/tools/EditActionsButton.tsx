@@ -1,4 +1,4 @@
-import { isOnCall } from '../../../simulation/scenarios/onCall.ts';
+import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { openDetails } from '../../../state/sidePanel/sidePanel.ts';
 import { Button, useIsPhone } from '../../../ui/index.ts';

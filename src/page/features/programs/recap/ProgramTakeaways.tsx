@@ -1,5 +1,7 @@
 import { useEffect, useMemo, useState } from 'react';
-import type { ProgramId } from '../../../simulation/programs/programId.ts';
+import { formatList } from '#common/utils/text.ts';
+import type { ProgramId } from '#engine/simulation/programs/programId.ts';
+import type { Program } from '#worlds/common/programs/program.ts';
 import { readFileReport } from '../../../state/fileReports.ts';
 import { releaseCode, useIsCodeHeld } from '../../../state/heldCode.ts';
 import { to } from '../../../state/route.ts';
@@ -7,8 +9,6 @@ import { useStored } from '../../../state/storage.ts';
 import { isTextUnsaved, readSavedText } from '../../../state/texts/savedText.ts';
 import { getProgramTextKey } from '../../../state/texts/textKeys.ts';
 import { Button, Lazy, LinkButton, lazyModule } from '../../../ui/index.ts';
-import { formatList } from '../../../utils/text.ts';
-import type { Program } from '../../../worlds/shared/programs/program.ts';
 import { Editor } from '../../exercises/lazyEditor.ts';
 import { usePlan } from '../../lessons/planContext.ts';
 import type { Block } from '../../lessons/takeaways/document.ts';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { keepUnitsAttached } from '../../../format/units.ts';
+import { keepUnitsAttached } from '#common/format/units.ts';
 import { CheckIcon, CrossIcon } from '../../../ui/index.ts';
 import { renderInlineCode } from '../../../ui/inlineCode.tsx';
 import styles from './Report.module.css';

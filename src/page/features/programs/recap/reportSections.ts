@@ -1,6 +1,6 @@
+import { joinLabel } from '#common/utils/text.ts';
+import type { Program } from '#worlds/common/programs/program.ts';
 import { to } from '../../../state/route.ts';
-import { joinLabel } from '../../../utils/text.ts';
-import type { Program } from '../../../worlds/shared/programs/program.ts';
 import {
   type Block,
   codeBlock,

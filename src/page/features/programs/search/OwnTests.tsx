@@ -1,6 +1,6 @@
 import { useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { keepUnitsAttached } from '../../../format/units.ts';
+import { keepUnitsAttached } from '#common/format/units.ts';
 import {
   addOwnTest,
   getTestKey,

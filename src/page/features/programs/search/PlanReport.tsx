@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { formatPlaybackClock } from '../../../format/clock.ts';
-import { keepUnitsAttached } from '../../../format/units.ts';
-import type { Session } from '../../../playback/session.ts';
+import { formatPlaybackClock } from '#common/format/clock.ts';
+import { keepUnitsAttached } from '#common/format/units.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { FaultPlan, FaultStep } from '#worlds/common/programs/faultPlan.ts';
 import { getTestKey } from '../../../state/ownTests.ts';
 import { Button, formatCounted } from '../../../ui/index.ts';
-import type { FaultPlan, FaultStep } from '../../../worlds/shared/programs/faultPlan.ts';
 import { useIsProjected } from '../../session/layout/useIsProjected.ts';
 import type { PageStore } from '../pageStore.ts';
 import { getHarm, hasStopped, type ProgramState } from '../programStore.ts';

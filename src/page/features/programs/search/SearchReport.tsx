@@ -1,10 +1,10 @@
 import { Fragment, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import { formatMs } from '../../../format/duration.ts';
-import { keepUnitsAttached } from '../../../format/units.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { keepUnitsAttached } from '#common/format/units.ts';
+import type { Program } from '#worlds/common/programs/program.ts';
 import { Button, formatCounted, formatNumber, isTyping } from '../../../ui/index.ts';
 import { renderInlineCode } from '../../../ui/inlineCode.tsx';
-import type { Program } from '../../../worlds/shared/programs/program.ts';
 import type { PageStore } from '../pageStore.ts';
 import { describeMistake } from '../verdict.ts';
 import { PlanReport } from './PlanReport.tsx';

@@ -1,5 +1,5 @@
-import type { PlanRequest, PlanResponse } from '../../../grader/programs/servedFile.ts';
-import type { FaultPlan } from '../../../worlds/shared/programs/faultPlan.ts';
+import type { PlanRequest, PlanResponse } from '#runs/grader/programs/servedFile.ts';
+import type { FaultPlan } from '#worlds/common/programs/faultPlan.ts';
 import { type Runner, runCode } from '../../exercises/runCode.ts';
 import { borrowPool, getWorkerCount } from '../gradingPool.ts';
 import type { ProgramStore } from '../programStore.ts';

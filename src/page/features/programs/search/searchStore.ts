@@ -1,10 +1,10 @@
 import { createStore } from 'zustand/vanilla';
-import type { CodeError } from '../../../grader/ruleCodeError.ts';
-import { DEFAULT_SEARCH, findBug, type SearchProgress } from '../../../grader/search/findBug.ts';
-import { type RetestResult, retestPlan } from '../../../grader/search/retestPlan.ts';
-import type { PlanFailure, PlanRunner } from '../../../grader/search/tryPlan.ts';
+import type { CodeError } from '#runs/grader/ruleCodeError.ts';
+import { DEFAULT_SEARCH, findBug, type SearchProgress } from '#runs/grader/search/findBug.ts';
+import { type RetestResult, retestPlan } from '#runs/grader/search/retestPlan.ts';
+import type { PlanFailure, PlanRunner } from '#runs/grader/search/tryPlan.ts';
+import type { FaultPlan } from '#worlds/common/programs/faultPlan.ts';
 import { addOwnTest, getTestKey, readOwnTests } from '../../../state/ownTests.ts';
-import type { FaultPlan } from '../../../worlds/shared/programs/faultPlan.ts';
 import type { ProgramState, ProgramStore } from '../programStore.ts';
 import { passesAllLevels } from '../verdict.ts';
 import type { PlanClient, PlanClients } from './planClients.ts';

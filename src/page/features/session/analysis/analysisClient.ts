@@ -1,6 +1,6 @@
-import type { AnalysisWorker } from '../../../analysis/pool.ts';
-import type { AnalysisRequest, AnalysisResponse } from '../../../analysis/worker.ts';
-import type { EventLimit } from '../../../simulation/scenarios/eventLimit.ts';
+import type { EventLimit } from '#engine/simulation/scenarios/eventLimit.ts';
+import type { AnalysisWorker } from '#runs/analysis/pool.ts';
+import type { AnalysisRequest, AnalysisResponse } from '#runs/analysis/worker.ts';
 import { createWorkerClient } from '../../../ui/workerClient.ts';
 import { startWorker } from '../../../workers/startWorker.ts';
 

@@ -1,8 +1,8 @@
-import type { SingleFault } from '../../../analysis/faultSweep/singleFault.ts';
-import type { Session } from '../../../playback/session.ts';
-import { withResolvedTargets } from '../../../playback/targets.ts';
-import { getSideScenario } from '../../../simulation/scenarios/compare.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { SingleFault } from '#runs/analysis/faultSweep/singleFault.ts';
+import type { Session } from '#runs/playback/session.ts';
+import { withResolvedTargets } from '#runs/playback/targets.ts';
 import type { OnCallAttempt, RunAnalysisQuery } from '../../../state/sidePanel/runAnalysisQuery.ts';
 import { closeRunAnalysis, sendToPanel, useSidePanel } from '../../../state/sidePanel/sidePanel.ts';
 import { type AnalysisRequestBody, getEventLimit, requestDedicatedAnalysis } from './analysisClient.ts';

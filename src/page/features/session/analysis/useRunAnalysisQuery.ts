@@ -1,4 +1,4 @@
-import { isSameScenario } from '../../../simulation/scenarios/scenario.ts';
+import { isSameScenario } from '#engine/simulation/scenarios/scenario.ts';
 import type { RunAnalysisQuery } from '../../../state/sidePanel/runAnalysisQuery.ts';
 import { useSidePanel } from '../../../state/sidePanel/sidePanel.ts';
 import { useSession } from '../useSession.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import type { Story } from '../../../stories/story.ts';
-import type { StoryRequest } from '../../../stories/storyRequest.ts';
+import type { Story } from '#runs/stories/story.ts';
+import type { StoryRequest } from '#runs/stories/storyRequest.ts';
 import type { WorkerConnection } from '../../../ui/workerClient.ts';
 import { startWorker } from '../../../workers/startWorker.ts';
 

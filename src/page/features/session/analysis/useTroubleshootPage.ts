@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
-import type { TroubleshootPage } from '../../../analysis/troubleshootPage.ts';
-import type { WhySubject } from '../../../narration/why.ts';
-import type { Micros } from '../../../simulation/kernel/types.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import type { WhySubject } from '#engine/narration/why.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { TroubleshootPage } from '#runs/analysis/troubleshootPage.ts';
 import { requestDedicatedAnalysis } from './analysisClient.ts';
 
 /** The page of the one failure that explains a playground's harm and proposes one of these standard fixes. */

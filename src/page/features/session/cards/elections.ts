@@ -1,7 +1,7 @@
-import type { Session } from '../../../playback/session.ts';
-import type { SessionState } from '../../../playback/types.ts';
-import type { Address, Micros } from '../../../simulation/kernel/types.ts';
-import { isProgramRun } from '../../../simulation/programs/protocol.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import { isProgramRun } from '#engine/simulation/programs/protocol.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 
 /** Whether the run's elections have cards. A learner's server has messages and reasons of its own. */
 export const hasElections = ({ world, scenario }: Pick<SessionState, 'world' | 'scenario'>): boolean =>

@@ -1,8 +1,8 @@
-import type { History } from '../../../playback/history.ts';
-import type { Session } from '../../../playback/session.ts';
-import { getTraceAt, type JobTrace } from '../../../scene/jobTrace.ts';
-import { JobTracer } from '../../../scene/jobTracer.ts';
-import type { TraceEntry } from '../../../simulation/kernel/types.ts';
+import { getTraceAt, type JobTrace } from '#engine/scene/jobTrace.ts';
+import { JobTracer } from '#engine/scene/jobTracer.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { History } from '#runs/playback/history.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { getWorldCards } from './worldCards.ts';
 
 /* These functions need the world's cards to be loaded. */

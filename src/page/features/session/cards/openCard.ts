@@ -1,6 +1,6 @@
-import type { Session } from '../../../playback/session.ts';
-import type { Selection, SessionState } from '../../../playback/types.ts';
-import type { CardSubject } from '../../../simulation/scenarios/cardSubject.ts';
+import type { CardSubject } from '#engine/simulation/scenarios/cardSubject.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { Selection, SessionState } from '#runs/playback/types.ts';
 import { discardCard, sendToPanel } from '../../../state/sidePanel/sidePanel.ts';
 
 /** What the picture marks while the card is open. */

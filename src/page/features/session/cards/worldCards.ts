@@ -1,5 +1,5 @@
+import { cardLoaders, type WorldCards } from '#worlds/registry/cards.ts';
 import { type LazyModule, lazyModule } from '../../../ui/lazyModule.ts';
-import { cardLoaders, type WorldCards } from '../../../worlds/registry/cards.ts';
 
 const modules = new Map(Object.entries(cardLoaders).map(([id, load]) => [id, lazyModule<WorldCards>(load)]));
 

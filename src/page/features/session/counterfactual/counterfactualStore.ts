@@ -1,13 +1,13 @@
 import { shallow } from 'zustand/shallow';
-import { Counterfactual, type CounterfactualResult } from '../../../forks/counterfactual/counterfactual.ts';
-import { isSameChange } from '../../../forks/counterfactual/fixChange.ts';
-import { type PlaygroundRun, toPlaygroundRun } from '../../../forks/playgroundRun.ts';
-import { getEntryMicros } from '../../../playback/editableScenario.ts';
-import { getScoreMicros } from '../../../playback/scoreboard.ts';
-import type { Session } from '../../../playback/session.ts';
-import { msToMicros } from '../../../simulation/kernel/time.ts';
-import type { Micros } from '../../../simulation/kernel/types.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { Counterfactual, type CounterfactualResult } from '#runs/forks/counterfactual/counterfactual.ts';
+import { isSameChange } from '#runs/forks/counterfactual/fixChange.ts';
+import { type PlaygroundRun, toPlaygroundRun } from '#runs/forks/playgroundRun.ts';
+import { getEntryMicros } from '#runs/playback/editableScenario.ts';
+import { getScoreMicros } from '#runs/playback/scoreboard.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { getPlayground } from '../../../state/worldModules.ts';
 import { runInSlices } from '../../../ui/runInSlices.ts';
 

@@ -1,7 +1,7 @@
 import { useCallback, useSyncExternalStore } from 'react';
-import type { CounterfactualResult } from '../../../forks/counterfactual/counterfactual.ts';
-import type { Session } from '../../../playback/session.ts';
-import type { SessionState } from '../../../playback/types.ts';
+import type { CounterfactualResult } from '#runs/forks/counterfactual/counterfactual.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { subscribeDeferred } from '../../../state/paintFirst.ts';
 import { lazyModule } from '../../../ui/index.ts';
 import { retryWithBackoff } from '../../../ui/retryWithBackoff.ts';

@@ -1,5 +1,5 @@
-import type { ChartLayout } from '../../../scene/charts/charts.ts';
-import type { MetricUnit } from '../../../simulation/metrics/metric.ts';
+import type { ChartLayout } from '#engine/scene/charts/charts.ts';
+import type { MetricUnit } from '#engine/simulation/metrics/metric.ts';
 import { formatDuration, formatNumber, formatShare } from '../../../ui/index.ts';
 import styles from './ChartAxes.module.css';
 

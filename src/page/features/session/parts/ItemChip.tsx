@@ -1,7 +1,7 @@
 import type { CSSProperties } from 'react';
-import { getItemHue } from '../../../scene/parts/hue.ts';
-import { getJobName, withDisplayNamesCapitalised } from '../../../simulation/scenarios/names.ts';
-import { capitalize } from '../../../utils/text.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { getItemHue } from '#engine/scene/parts/hue.ts';
+import { getJobName, withDisplayNamesCapitalised } from '#engine/simulation/scenarios/names.ts';
 import { openCard } from '../cards/openCard.ts';
 import { useSession, useSessionStore } from '../useSession.ts';
 import styles from './shared.module.css';

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react';
-import { type JobLocation, type ListedJob, MAX_LISTED_JOBS } from '../../../simulation/metrics/jobLocations.ts';
+import { type JobLocation, type ListedJob, MAX_LISTED_JOBS } from '#engine/simulation/metrics/jobLocations.ts';
 import { Button } from '../../../ui/index.ts';
 import shared from './shared.module.css';
 

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
-import type { Session } from '../../../playback/session.ts';
-import { SIDES } from '../../../simulation/scenarios/compare.ts';
-import type { SideName } from '../../../simulation/scenarios/types.ts';
+import { SIDES } from '#engine/simulation/scenarios/compare.ts';
+import type { SideName } from '#engine/simulation/scenarios/types.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { Segmented } from '../../../ui/index.ts';
 import styles from './SideSwitch.module.css';
 

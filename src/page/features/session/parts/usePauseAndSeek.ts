@@ -1,5 +1,5 @@
 import { useCallback } from 'react';
-import type { Micros } from '../../../simulation/kernel/types.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 import { useSessionStore } from '../useSession.ts';
 
 /** Returns a function that pauses and seeks. It never changes the run. */

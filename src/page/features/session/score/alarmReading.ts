@@ -1,10 +1,10 @@
-import { getSampleMicros, isRaised } from '../../../playback/alarms.ts';
-import type { Session } from '../../../playback/session.ts';
-import type { SessionState } from '../../../playback/types.ts';
-import type { Micros, TraceEntry } from '../../../simulation/kernel/types.ts';
-import { applyTerms } from '../../../simulation/scenarios/terms.ts';
-import type { MetricId } from '../../../worlds/registry/metricIds.ts';
-import type { PlaygroundAlarm } from '../../../worlds/shared/picture/playground.ts';
+import type { Micros, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
+import { getSampleMicros, isRaised } from '#runs/playback/alarms.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { SessionState } from '#runs/playback/types.ts';
+import type { PlaygroundAlarm } from '#worlds/common/picture/playground.ts';
+import type { MetricId } from '#worlds/registry/metricIds.ts';
 
 /** Five seconds of viewing. */
 const RECENT_SAMPLES = 10;

@@ -1,10 +1,10 @@
-import { findFixChange } from '../../../forks/counterfactual/fixChange.ts';
-import { getSampleMicros } from '../../../playback/alarms.ts';
-import type { MetricSample, MetricSampler } from '../../../playback/metricSamples.ts';
-import { getOpeningMicros, type Period } from '../../../playback/scoreboard.ts';
-import type { Session } from '../../../playback/session.ts';
-import type { Micros } from '../../../simulation/kernel/types.ts';
-import type { Playground } from '../../../worlds/shared/picture/playground.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { findFixChange } from '#runs/forks/counterfactual/fixChange.ts';
+import { getSampleMicros } from '#runs/playback/alarms.ts';
+import type { MetricSample, MetricSampler } from '#runs/playback/metricSamples.ts';
+import { getOpeningMicros, type Period } from '#runs/playback/scoreboard.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { Playground } from '#worlds/common/picture/playground.ts';
 
 /* Two samples are one second of viewing. */
 

@@ -1,7 +1,11 @@
-import type { CounterfactualResult } from '../../../forks/counterfactual/counterfactual.ts';
-import { getSampleMicros } from '../../../playback/alarms.ts';
-import { getEntryMicros } from '../../../playback/editableScenario.ts';
-import { type MetricSample, MetricSampler } from '../../../playback/metricSamples.ts';
+import { capitalize, formatList } from '#common/utils/text.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { liftsJobLimit } from '#engine/simulation/scenarios/jobLimit.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
+import type { CounterfactualResult } from '#runs/forks/counterfactual/counterfactual.ts';
+import { getSampleMicros } from '#runs/playback/alarms.ts';
+import { getEntryMicros } from '#runs/playback/editableScenario.ts';
+import { type MetricSample, MetricSampler } from '#runs/playback/metricSamples.ts';
 import {
   describeFigure,
   getScoreMicros,
@@ -12,15 +16,11 @@ import {
   readFigure,
   readValue,
   takeSample,
-} from '../../../playback/scoreboard.ts';
-import type { Session } from '../../../playback/session.ts';
-import type { SessionState } from '../../../playback/types.ts';
-import type { Micros } from '../../../simulation/kernel/types.ts';
-import { liftsJobLimit } from '../../../simulation/scenarios/jobLimit.ts';
-import { applyTerms } from '../../../simulation/scenarios/terms.ts';
-import { capitalize, formatList } from '../../../utils/text.ts';
-import type { Outcome } from '../../../worlds/shared/picture/outcome.ts';
-import type { Playground } from '../../../worlds/shared/picture/playground.ts';
+} from '#runs/playback/scoreboard.ts';
+import type { Session } from '#runs/playback/session.ts';
+import type { SessionState } from '#runs/playback/types.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
+import type { Playground } from '#worlds/common/picture/playground.ts';
 import { findRaisedAlarm, type RaisedAlarm } from './alarmReading.ts';
 import { LINE_SAMPLES, readPeriods, type ScorePeriods } from './scorePeriods.ts';
 import { describeOutcome, isAtNewPeak, isBuildingUp, isQuiet, rankTroubles } from './troubles.ts';

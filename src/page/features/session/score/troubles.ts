@@ -1,3 +1,5 @@
+import { maxOf } from '#common/utils/math.ts';
+import { uncapitalize } from '#common/utils/text.ts';
 import {
   describeFigure,
   isFelt,
@@ -6,11 +8,9 @@ import {
   readFigure,
   readValue,
   WEIGHTS,
-} from '../../../playback/scoreboard.ts';
-import { maxOf } from '../../../utils/math.ts';
-import { uncapitalize } from '../../../utils/text.ts';
-import type { Outcome } from '../../../worlds/shared/picture/outcome.ts';
-import { formatOutcome } from '../../../worlds/shared/picture/outcome.ts';
+} from '#runs/playback/scoreboard.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
+import { formatOutcome } from '#worlds/common/picture/outcome.ts';
 import type { ScorePeriods } from './scorePeriods.ts';
 
 /* Which outcomes are in trouble, and how the status line says so. Rises are in an outcome's steps. */

@@ -1,13 +1,13 @@
-import { type Difference, weigh } from '../../../forks/comparison.ts';
-import { getChangeSubject, getShortChangeName } from '../../../forks/counterfactual/changeSubject.ts';
-import type { CounterfactualResult } from '../../../forks/counterfactual/counterfactual.ts';
-import type { FixChange } from '../../../forks/counterfactual/fixChange.ts';
-import { describeGain, describeGap, selectEffect, withoutInternalGains } from '../../../forks/effect.ts';
-import { WEIGHTS } from '../../../playback/scoreboard.ts';
-import { applyTerms } from '../../../simulation/scenarios/terms.ts';
-import type { World } from '../../../simulation/scenarios/types.ts';
-import { sumBy } from '../../../utils/math.ts';
-import type { Outcome } from '../../../worlds/shared/picture/outcome.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
+import { type Difference, weigh } from '#runs/forks/comparison.ts';
+import { getChangeSubject, getShortChangeName } from '#runs/forks/counterfactual/changeSubject.ts';
+import type { CounterfactualResult } from '#runs/forks/counterfactual/counterfactual.ts';
+import type { FixChange } from '#runs/forks/counterfactual/fixChange.ts';
+import { describeGain, describeGap, selectEffect, withoutInternalGains } from '#runs/forks/effect.ts';
+import { WEIGHTS } from '#runs/playback/scoreboard.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
 
 /** What the latest fix or repair has done, compared with the same run without it. */
 type Verdict =

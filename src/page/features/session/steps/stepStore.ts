@@ -1,6 +1,6 @@
 import { useLayoutEffect } from 'react';
 import { create } from 'zustand';
-import type { Address } from '../../../simulation/kernel/types.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 
 /** The step at the playhead, for the caption and the views that mark it. */
 type ShownStep = {

@@ -1,6 +1,6 @@
-import type { Session } from '../../../playback/session.ts';
+import { trackWork } from '#common/utils/pendingWork.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { lazyModule } from '../../../ui/index.ts';
-import { trackWork } from '../../../utils/pendingWork.ts';
 
 /* The part of stepping that the first load needs. */
 

@@ -1,6 +1,6 @@
-import { formatPlaybackClock } from '../../../format/clock.ts';
-import type { SessionState } from '../../../playback/types.ts';
-import type { Size } from '../../../scene/parts/box.ts';
+import { formatPlaybackClock } from '#common/format/clock.ts';
+import type { Size } from '#engine/scene/parts/box.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import type { StyleResolver } from '../../stage/paintMarks.ts';
 
 type Context2D = CanvasRenderingContext2D;

@@ -1,8 +1,8 @@
-import { type ComparisonStore, createComparison } from '../../../playback/comparison.ts';
-import { createSession, type Session, type SessionOptions } from '../../../playback/session.ts';
-import type { Size } from '../../../scene/parts/box.ts';
-import type { TriedMove } from '../../../simulation/scenarios/linkFormat.ts';
-import type { SideName, Stop } from '../../../simulation/scenarios/types.ts';
+import type { Size } from '#engine/scene/parts/box.ts';
+import type { TriedMove } from '#engine/simulation/scenarios/linkFormat.ts';
+import type { SideName, Stop } from '#engine/simulation/scenarios/types.ts';
+import { type ComparisonStore, createComparison } from '#runs/playback/comparison.ts';
+import { createSession, type Session, type SessionOptions } from '#runs/playback/session.ts';
 import { getWorldModule } from '../../../state/worldModules.ts';
 import { sleep } from '../../../ui/sleep.ts';
 import { type ClipPane, createClipPane } from '../../stage/clipPane.ts';

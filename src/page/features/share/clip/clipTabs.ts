@@ -1,4 +1,4 @@
-import type { SessionState } from '../../../playback/types.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { findDifferingOutcome, formatSideHeadline } from '../../session/comparisonHeadline.ts';
 import type { StyleResolver } from '../../stage/paintMarks.ts';
 

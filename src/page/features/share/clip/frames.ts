@@ -1,6 +1,6 @@
-import { getReadingMs } from '../../../playback/stops.ts';
-import type { SessionState } from '../../../playback/types.ts';
-import { msToMicros } from '../../../simulation/kernel/time.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { getReadingMs } from '#runs/playback/stops.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import type { ClipRenderer } from './clipRenderer.ts';
 
 /** Playback time in a clip, not counting the pauses at remarks. */

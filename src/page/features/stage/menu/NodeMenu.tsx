@@ -1,6 +1,6 @@
-import type { Address, Command, WorldView } from '../../../simulation/kernel/types.ts';
-import { getJobName } from '../../../simulation/scenarios/names.ts';
-import type { World } from '../../../simulation/scenarios/types.ts';
+import type { Address, Command, WorldView } from '#engine/simulation/kernel/types.ts';
+import { getJobName } from '#engine/simulation/scenarios/names.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
 import {
   type Anchor,
   ChevronRightIcon,

@@ -1,10 +1,10 @@
-import { isKernelCommand } from '../../../simulation/kernel/kernelCommand.ts';
-import { canCrashProcess } from '../../../simulation/kernel/router.ts';
-import type { Address, Command, ProcessView, WorldView } from '../../../simulation/kernel/types.ts';
-import { getPendingCalls } from '../../../simulation/programs/protocol.ts';
-import { getCommands, hasEffect } from '../../../simulation/scenarios/commands.ts';
-import { hasOutage, SLOW_FACTOR } from '../../../simulation/scenarios/stageActions.ts';
-import type { CommandDescription, World } from '../../../simulation/scenarios/types.ts';
+import { isKernelCommand } from '#engine/simulation/kernel/kernelCommand.ts';
+import { canCrashProcess } from '#engine/simulation/kernel/router.ts';
+import type { Address, Command, ProcessView, WorldView } from '#engine/simulation/kernel/types.ts';
+import { getPendingCalls } from '#engine/simulation/programs/protocol.ts';
+import { getCommands, hasEffect } from '#engine/simulation/scenarios/commands.ts';
+import { hasOutage, SLOW_FACTOR } from '#engine/simulation/scenarios/stageActions.ts';
+import type { CommandDescription, World } from '#engine/simulation/scenarios/types.ts';
 
 /** An item of a node's menu. */
 export type NodeAction = {

@@ -1,6 +1,6 @@
 import { createContext, useContext, useLayoutEffect } from 'react';
 import { create, useStore } from 'zustand';
-import type { Session } from '../../../playback/session.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { hasBet } from '../../../state/bets.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { useSidePanel, useWhyQuery } from '../../../state/sidePanel/sidePanel.ts';

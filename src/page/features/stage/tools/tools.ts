@@ -1,12 +1,12 @@
-import type { SessionState } from '../../../playback/types.ts';
-import { findBlockingRule } from '../../../simulation/kernel/network.ts';
-import type { Address, Command, Rule } from '../../../simulation/kernel/types.ts';
-import { getPendingCalls } from '../../../simulation/programs/protocol.ts';
-import { getMendCommands } from '../../../simulation/scenarios/cutPartition.ts';
-import { getJobName } from '../../../simulation/scenarios/names.ts';
-import { hasOutage, SLOW_FACTOR } from '../../../simulation/scenarios/stageActions.ts';
+import { withArticle } from '#common/utils/text.ts';
+import { findBlockingRule } from '#engine/simulation/kernel/network.ts';
+import type { Address, Command, Rule } from '#engine/simulation/kernel/types.ts';
+import { getPendingCalls } from '#engine/simulation/programs/protocol.ts';
+import { getMendCommands } from '#engine/simulation/scenarios/cutPartition.ts';
+import { getJobName } from '#engine/simulation/scenarios/names.ts';
+import { hasOutage, SLOW_FACTOR } from '#engine/simulation/scenarios/stageActions.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { findPlaygroundBase } from '../../../state/worldModules.ts';
-import { withArticle } from '../../../utils/text.ts';
 
 /* What the tools do to the processes and links in the picture. */
 

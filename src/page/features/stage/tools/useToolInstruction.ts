@@ -1,13 +1,13 @@
 import { useEffect } from 'react';
 import { create } from 'zustand';
-import type { SessionState } from '../../../playback/types.ts';
-import { getJobName } from '../../../simulation/scenarios/names.ts';
-import { applyTerms } from '../../../simulation/scenarios/terms.ts';
+import { withArticle } from '#common/utils/text.ts';
+import { getJobName } from '#engine/simulation/scenarios/names.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { hasBegun } from '../../../state/runProgress.ts';
 import { runOrDefer } from '../../../ui/deferredUpdates.ts';
 import { useIsPhone } from '../../../ui/index.ts';
-import { withArticle } from '../../../utils/text.ts';
 import { useSession, useSessionStore } from '../../session/useSession.ts';
 import { useIsToolRequested, usePointerKind, useTool } from './toolStore.ts';
 import type { Tool } from './tools.ts';

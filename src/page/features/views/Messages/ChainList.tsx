@@ -1,9 +1,9 @@
 import { useEffect, useId, useState } from 'react';
 import { useStore } from 'zustand';
-import { formatExactMs } from '../../../format/duration.ts';
-import { spellOut } from '../../../format/spoken.ts';
-import type { LaneWorld } from '../../../scene/spaceTime/laneWorld.ts';
-import type { TraceEntry } from '../../../simulation/kernel/types.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import { spellOut } from '#common/format/spoken.ts';
+import type { LaneWorld } from '#engine/scene/spaceTime/laneWorld.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
 import { VisuallyHidden } from '../../../ui/index.ts';
 import { useSessionStore } from '../../session/useSession.ts';
 import { describeDiagramEntry } from './describeDiagramEntry.ts';

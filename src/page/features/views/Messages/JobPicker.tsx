@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { applyTerms } from '../../../simulation/scenarios/terms.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
 import { Button } from '../../../ui/index.ts';
 import { useSession } from '../../session/useSession.ts';
 import type { JobFocus } from './jobFocus.ts';

@@ -1,7 +1,7 @@
 import type { ReactNode, Ref } from 'react';
-import { createMessageMarks } from '../../../scene/messageMarks.ts';
-import type { LaneWorld } from '../../../scene/spaceTime/laneWorld.ts';
-import { getMessageColour, SYMBOL_SIZES } from '../../../scene/spaceTime/messageLines.ts';
+import { createMessageMarks } from '#engine/scene/messageMarks.ts';
+import type { LaneWorld } from '#engine/scene/spaceTime/laneWorld.ts';
+import { getMessageColour, SYMBOL_SIZES } from '#engine/scene/spaceTime/messageLines.ts';
 import { useSession } from '../../session/useSession.ts';
 import { SvgMarks } from '../../stage/SvgMarks.tsx';
 import { JobPicker } from './JobPicker.tsx';

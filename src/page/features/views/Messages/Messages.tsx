@@ -1,6 +1,6 @@
 import { type CSSProperties, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
-import { getTimeAxis } from '../../../scene/spaceTime/lanes.ts';
-import type { LaneWorld } from '../../../scene/spaceTime/laneWorld.ts';
+import { getTimeAxis } from '#engine/scene/spaceTime/lanes.ts';
+import type { LaneWorld } from '#engine/scene/spaceTime/laneWorld.ts';
 import { useSidePanel, useWhyQuery } from '../../../state/sidePanel/sidePanel.ts';
 import { getWorldModule } from '../../../state/worldModules.ts';
 import { cx, Lazy, VisuallyHidden } from '../../../ui/index.ts';

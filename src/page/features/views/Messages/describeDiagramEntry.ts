@@ -1,13 +1,13 @@
-import type { Session } from '../../../playback/session.ts';
-import { findChainMessage } from '../../../scene/spaceTime/causalChain.ts';
-import type { LaneWorld } from '../../../scene/spaceTime/laneWorld.ts';
-import type { TraceSegment } from '../../../scene/spaceTime/traceSegment.ts';
-import { isKind } from '../../../simulation/kernel/trace.ts';
-import type { TraceEntry } from '../../../simulation/kernel/types.ts';
-import { withDisplayNames, withDisplayNamesCapitalised } from '../../../simulation/scenarios/names.ts';
-import { applyTerms } from '../../../simulation/scenarios/terms.ts';
+import { toSentenceCase } from '#common/utils/text.ts';
+import { findChainMessage } from '#engine/scene/spaceTime/causalChain.ts';
+import type { LaneWorld } from '#engine/scene/spaceTime/laneWorld.ts';
+import type { TraceSegment } from '#engine/scene/spaceTime/traceSegment.ts';
+import { isKind } from '#engine/simulation/kernel/trace.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { withDisplayNames, withDisplayNamesCapitalised } from '#engine/simulation/scenarios/names.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { formatDuration } from '../../../ui/index.ts';
-import { toSentenceCase } from '../../../utils/text.ts';
 
 /** "Server 4 to server 2: Request for a vote in term 2 (takes 11 ms)". */
 export function describeDiagramEntry(

@@ -1,12 +1,9 @@
 import { createStore } from 'zustand/vanilla';
-import type { WhyStep } from '../../../narration/why.ts';
-import { isFrameDue } from '../../../playback/frameLimiter.ts';
-import type { Session } from '../../../playback/session.ts';
-import { TraceReplay } from '../../../playback/traceReplay.ts';
-import type { Sides } from '../../../scene/partitionGroups.ts';
-import type { Box, Point, Size } from '../../../scene/parts/box.ts';
-import type { MessageAppearance, Tone, Viewport } from '../../../scene/scene.ts';
-import { getBandLabelBoxes, getLaneBands, type LaneBand } from '../../../scene/spaceTime/bands.ts';
+import type { WhyStep } from '#engine/narration/why.ts';
+import type { Sides } from '#engine/scene/partitionGroups.ts';
+import type { Box, Point, Size } from '#engine/scene/parts/box.ts';
+import type { MessageAppearance, Tone, Viewport } from '#engine/scene/scene.ts';
+import { getBandLabelBoxes, getLaneBands, type LaneBand } from '#engine/scene/spaceTime/bands.ts';
 import {
   buildCausalChain,
   type CausalChain,
@@ -14,8 +11,8 @@ import {
   getChainBoxes,
   getChainTimeSpan,
   placeChainLabels,
-} from '../../../scene/spaceTime/causalChain.ts';
-import { type JobPath, layoutJobPath } from '../../../scene/spaceTime/jobPath.ts';
+} from '#engine/scene/spaceTime/causalChain.ts';
+import { type JobPath, layoutJobPath } from '#engine/scene/spaceTime/jobPath.ts';
 import {
   createTimeScale,
   type LaneLayout,
@@ -23,15 +20,15 @@ import {
   selectLaneAddresses,
   sortByProcessKind,
   toDiagramPoint,
-} from '../../../scene/spaceTime/lanes.ts';
-import type { LaneWorld } from '../../../scene/spaceTime/laneWorld.ts';
+} from '#engine/scene/spaceTime/lanes.ts';
+import type { LaneWorld } from '#engine/scene/spaceTime/laneWorld.ts';
 import {
   layoutMessageLines,
   type MessageLineOptions,
   type MessageLines,
-} from '../../../scene/spaceTime/messageLines.ts';
-import { type DiagramTarget, hitTestDiagram, type LaneStop } from '../../../scene/spaceTime/navigation.ts';
-import { placeDiagramOverlay } from '../../../scene/spaceTime/placeDiagramOverlay.ts';
+} from '#engine/scene/spaceTime/messageLines.ts';
+import { type DiagramTarget, hitTestDiagram, type LaneStop } from '#engine/scene/spaceTime/navigation.ts';
+import { placeDiagramOverlay } from '#engine/scene/spaceTime/placeDiagramOverlay.ts';
 import {
   createTimeWindow,
   getWindowWidth,
@@ -39,10 +36,13 @@ import {
   scrollToPlayhead,
   type TimeWindow,
   windowAround,
-} from '../../../scene/spaceTime/timeWindow.ts';
-import { getFaultTones, getLastPartition, TraceSegment } from '../../../scene/spaceTime/traceSegment.ts';
-import { distributionMean } from '../../../simulation/kernel/distributions.ts';
-import type { Address, Micros, TraceEntry } from '../../../simulation/kernel/types.ts';
+} from '#engine/scene/spaceTime/timeWindow.ts';
+import { getFaultTones, getLastPartition, TraceSegment } from '#engine/scene/spaceTime/traceSegment.ts';
+import { distributionMean } from '#engine/simulation/kernel/distributions.ts';
+import type { Address, Micros, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { isFrameDue } from '#runs/playback/frameLimiter.ts';
+import type { Session } from '#runs/playback/session.ts';
+import { TraceReplay } from '#runs/playback/traceReplay.ts';
 import { getBands } from '../../session/bands.ts';
 import { setVisibleRange } from '../../session/visibleRangeStore.ts';
 import type { StyleResolver } from '../../stage/paintMarks.ts';

@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla';
-import { chooseJob, listJobs, selectStayingJobs } from '../../../scene/spaceTime/jobPath.ts';
-import type { TimeWindow } from '../../../scene/spaceTime/timeWindow.ts';
-import { getFaultTones, type TraceSegment } from '../../../scene/spaceTime/traceSegment.ts';
+import { chooseJob, listJobs, selectStayingJobs } from '#engine/scene/spaceTime/jobPath.ts';
+import type { TimeWindow } from '#engine/scene/spaceTime/timeWindow.ts';
+import { getFaultTones, type TraceSegment } from '#engine/scene/spaceTime/traceSegment.ts';
 
 type JobFocusState = {
   /** False while the user wants to see all jobs alike. */

@@ -1,23 +1,23 @@
-import { createMessageMarks } from '../../../scene/messageMarks.ts';
-import { getSoftColour, getStrokeColour, getTextColour } from '../../../scene/painter.ts';
-import type { Point } from '../../../scene/parts/box.ts';
-import { getItemHue } from '../../../scene/parts/hue.ts';
-import { estimateTextWidth } from '../../../scene/parts/text.ts';
-import type { Tone } from '../../../scene/scene.ts';
-import { BAND_LABEL_PADDING, type LaneBand } from '../../../scene/spaceTime/bands.ts';
-import type { CausalChain, ChainLabel, ChainMessage } from '../../../scene/spaceTime/causalChain.ts';
-import type { JobPath } from '../../../scene/spaceTime/jobPath.ts';
-import { createTimeScale, type LaneLayout, toDiagramPoint } from '../../../scene/spaceTime/lanes.ts';
-import type { LaneStatus } from '../../../scene/spaceTime/laneWorld.ts';
+import { clamp } from '#common/utils/math.ts';
+import { createMessageMarks } from '#engine/scene/messageMarks.ts';
+import { getSoftColour, getStrokeColour, getTextColour } from '#engine/scene/painter.ts';
+import type { Point } from '#engine/scene/parts/box.ts';
+import { getItemHue } from '#engine/scene/parts/hue.ts';
+import { estimateTextWidth } from '#engine/scene/parts/text.ts';
+import type { Tone } from '#engine/scene/scene.ts';
+import { BAND_LABEL_PADDING, type LaneBand } from '#engine/scene/spaceTime/bands.ts';
+import type { CausalChain, ChainLabel, ChainMessage } from '#engine/scene/spaceTime/causalChain.ts';
+import type { JobPath } from '#engine/scene/spaceTime/jobPath.ts';
+import { createTimeScale, type LaneLayout, toDiagramPoint } from '#engine/scene/spaceTime/lanes.ts';
+import type { LaneStatus } from '#engine/scene/spaceTime/laneWorld.ts';
 import {
   type Density,
   getMessageColour,
   type MessageLines,
   type MessageSymbol,
-} from '../../../scene/spaceTime/messageLines.ts';
-import { getTimeTicks, type TimeWindow } from '../../../scene/spaceTime/timeWindow.ts';
-import type { Address, Micros } from '../../../simulation/kernel/types.ts';
-import { clamp } from '../../../utils/math.ts';
+} from '#engine/scene/spaceTime/messageLines.ts';
+import { getTimeTicks, type TimeWindow } from '#engine/scene/spaceTime/timeWindow.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import { paintMarks, type StyleResolver } from '../../stage/paintMarks.ts';
 
 /** The spacing between ticks for each orientation, in units. */

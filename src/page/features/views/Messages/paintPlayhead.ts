@@ -1,10 +1,10 @@
-import { estimateNumberWidth } from '../../../scene/parts/text.ts';
-import { findChainMessage } from '../../../scene/spaceTime/causalChain.ts';
-import { createTimeScale, toDiagramPoint } from '../../../scene/spaceTime/lanes.ts';
-import type { DiagramTarget, LaneStop } from '../../../scene/spaceTime/navigation.ts';
-import type { TimeWindow } from '../../../scene/spaceTime/timeWindow.ts';
-import type { TraceSegment } from '../../../scene/spaceTime/traceSegment.ts';
-import type { InFlight, Micros } from '../../../simulation/kernel/types.ts';
+import { estimateNumberWidth } from '#engine/scene/parts/text.ts';
+import { findChainMessage } from '#engine/scene/spaceTime/causalChain.ts';
+import { createTimeScale, toDiagramPoint } from '#engine/scene/spaceTime/lanes.ts';
+import type { DiagramTarget, LaneStop } from '#engine/scene/spaceTime/navigation.ts';
+import type { TimeWindow } from '#engine/scene/spaceTime/timeWindow.ts';
+import type { TraceSegment } from '#engine/scene/spaceTime/traceSegment.ts';
+import type { InFlight, Micros } from '#engine/simulation/kernel/types.ts';
 import { formatTime } from '../../../ui/index.ts';
 import { getAxisTicks, type LanePainter } from './paintDiagram.ts';
 

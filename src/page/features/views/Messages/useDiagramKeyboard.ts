@@ -1,11 +1,11 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
-import type { Session } from '../../../playback/session.ts';
-import type { LaneWorld } from '../../../scene/spaceTime/laneWorld.ts';
-import { findOtherEnd, type LaneStop, nearestStop, nextStop } from '../../../scene/spaceTime/navigation.ts';
-import { zoomWindow } from '../../../scene/spaceTime/timeWindow.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
+import { clamp } from '#common/utils/math.ts';
+import type { LaneWorld } from '#engine/scene/spaceTime/laneWorld.ts';
+import { findOtherEnd, type LaneStop, nearestStop, nextStop } from '#engine/scene/spaceTime/navigation.ts';
+import { zoomWindow } from '#engine/scene/spaceTime/timeWindow.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { useSidePanel } from '../../../state/sidePanel/sidePanel.ts';
-import { clamp } from '../../../utils/math.ts';
 import { askWhy } from '../../session/askWhy.ts';
 import { takeStep } from '../../session/steps/stepping.ts';
 import { describeDiagramEntry } from './describeDiagramEntry.ts';

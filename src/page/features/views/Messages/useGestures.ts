@@ -1,9 +1,9 @@
 import { type PointerEvent, type RefObject, useEffect, useRef, useState } from 'react';
-import type { Session } from '../../../playback/session.ts';
-import type { Point } from '../../../scene/parts/box.ts';
-import type { LaneWorld } from '../../../scene/spaceTime/laneWorld.ts';
-import type { DiagramTarget } from '../../../scene/spaceTime/navigation.ts';
-import { createTimeWindow, getWindowWidth, type TimeWindow, zoomWindow } from '../../../scene/spaceTime/timeWindow.ts';
+import type { Point } from '#engine/scene/parts/box.ts';
+import type { LaneWorld } from '#engine/scene/spaceTime/laneWorld.ts';
+import type { DiagramTarget } from '#engine/scene/spaceTime/navigation.ts';
+import { createTimeWindow, getWindowWidth, type TimeWindow, zoomWindow } from '#engine/scene/spaceTime/timeWindow.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { closeWhy } from '../../../state/sidePanel/sidePanel.ts';
 import { askWhy } from '../../session/askWhy.ts';
 import { findElectionAt } from '../../session/cards/elections.ts';

@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useRef } from 'react';
-import { MIN_FONT_PX } from '../../../scene/painter.ts';
-import type { Box } from '../../../scene/parts/box.ts';
-import { drawResult } from '../../../scene/result/drawResult.ts';
-import type { Viewport } from '../../../scene/scene.ts';
+import { MIN_FONT_PX } from '#engine/scene/painter.ts';
+import type { Box } from '#engine/scene/parts/box.ts';
+import { drawResult } from '#engine/scene/result/drawResult.ts';
+import type { Viewport } from '#engine/scene/scene.ts';
 import { Lazy, VisuallyHidden } from '../../../ui/index.ts';
 import { useOverlayHeight } from '../../session/overlayHeight.ts';
 import { useSession } from '../../session/useSession.ts';

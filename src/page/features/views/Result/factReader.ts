@@ -1,10 +1,10 @@
-import type { Session } from '../../../playback/session.ts';
-import { TraceReplay } from '../../../playback/traceReplay.ts';
-import type { ResultRun } from '../../../scene/result/drawResult.ts';
-import type { WorldFacts } from '../../../scene/result/fact.ts';
-import { isFactEntry, readFacts, withFactTerms } from '../../../scene/result/readFacts.ts';
-import type { TraceEntry } from '../../../simulation/kernel/types.ts';
-import { getSideScenario } from '../../../simulation/scenarios/compare.ts';
+import type { ResultRun } from '#engine/scene/result/drawResult.ts';
+import type { WorldFacts } from '#engine/scene/result/fact.ts';
+import { isFactEntry, readFacts, withFactTerms } from '#engine/scene/result/readFacts.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
+import type { Session } from '#runs/playback/session.ts';
+import { TraceReplay } from '#runs/playback/traceReplay.ts';
 import { findViolationWindow } from './violationWindow.ts';
 
 /**

@@ -1,8 +1,8 @@
-import type { Verdicts } from '../../../curriculum/verdict.ts';
-import type { WorldFacts } from '../../../scene/result/fact.ts';
-import { invariant } from '../../../simulation/kernel/invariant.ts';
+import type { Verdicts } from '#engine/curriculum/verdict.ts';
+import type { WorldFacts } from '#engine/scene/result/fact.ts';
+import { invariant } from '#engine/simulation/kernel/invariant.ts';
+import { worldLoaders } from '#worlds/registry/loaders.ts';
 import { type LazyModule, lazyModule } from '../../../ui/index.ts';
-import { worldLoaders } from '../../../worlds/registry/loaders.ts';
 
 /** What the Result view needs of a world: its facts, and the verdicts that say which of them to draw. */
 export type ResultContent = { readonly facts: WorldFacts; readonly verdicts: Verdicts };

@@ -1,8 +1,8 @@
-import type { SessionState } from '../../../playback/types.ts';
-import { isOnCall } from '../../../simulation/scenarios/onCall.ts';
+import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
+import type { SessionState } from '#runs/playback/types.ts';
+import { IMPORTED_LOG_PRESET } from '#worlds/registry/worldIndex.ts';
 import { getLoadedPreset } from '../../../state/catalogues.ts';
 import { differsFromBaseline } from '../../../state/scenarioChanges.ts';
-import { IMPORTED_LOG_PRESET } from '../../../worlds/registry/worldIndex.ts';
 import type { StepEvidence } from '../evidenceStore.ts';
 
 /** `outcomes` are a chart for each meter. `facts` are single events, as lanes, a ledger or a chart. */

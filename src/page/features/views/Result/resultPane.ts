@@ -1,10 +1,10 @@
-import { complete } from '../../../forks/task.ts';
-import type { Session } from '../../../playback/session.ts';
-import { MIN_FONT_PX } from '../../../scene/painter.ts';
-import type { Size } from '../../../scene/parts/box.ts';
-import { drawResult } from '../../../scene/result/drawResult.ts';
-import { drawOutcomes } from '../../../scene/result/outcomes/drawOutcomes.ts';
-import type { Mark } from '../../../scene/scene.ts';
+import { MIN_FONT_PX } from '#engine/scene/painter.ts';
+import type { Size } from '#engine/scene/parts/box.ts';
+import { drawResult } from '#engine/scene/result/drawResult.ts';
+import { drawOutcomes } from '#engine/scene/result/outcomes/drawOutcomes.ts';
+import type { Mark } from '#engine/scene/scene.ts';
+import { complete } from '#runs/forks/task.ts';
+import type { Session } from '#runs/playback/session.ts';
 import { runInSlices } from '../../../ui/runInSlices.ts';
 import { getCounterfactualStore } from '../../session/counterfactual/counterfactualStore.ts';
 import type { ClipPane } from '../../stage/clipPane.ts';

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState } from 'react';
-import type { SessionState } from '../../../playback/types.ts';
+import type { SessionState } from '#runs/playback/types.ts';
 import { isMoving } from '../../session/sessionThrottle.ts';
 import { useSecondSession } from '../../session/useSecondSession.ts';
 import { useSessionStore } from '../../session/useSession.ts';

@@ -1,12 +1,12 @@
-import type { SessionState } from '../../../playback/types.ts';
-import { msToMicros } from '../../../simulation/kernel/time.ts';
-import type { Command, Micros } from '../../../simulation/kernel/types.ts';
-import { liftsJobLimit } from '../../../simulation/scenarios/jobLimit.ts';
-import { sortedJson } from '../../../simulation/scenarios/json.ts';
-import { isOnCall } from '../../../simulation/scenarios/onCall.ts';
-import type { Scenario, ScenarioEntry } from '../../../simulation/scenarios/types.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Command, Micros } from '#engine/simulation/kernel/types.ts';
+import { liftsJobLimit } from '#engine/simulation/scenarios/jobLimit.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
+import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import type { SessionState } from '#runs/playback/types.ts';
+import { IMPORTED_LOG_PRESET } from '#worlds/registry/worldIndex.ts';
 import { getQuestionPreset } from '../../../state/bets.ts';
-import { IMPORTED_LOG_PRESET } from '../../../worlds/registry/worldIndex.ts';
 
 type Run = Pick<SessionState, 'world' | 'opened' | 'scenario'>;
 

@@ -1,6 +1,6 @@
-import type { Frame } from '../../../playback/types.ts';
-import type { ViolationWindow } from '../../../simulation/invariants/checker.ts';
-import type { World } from '../../../simulation/scenarios/types.ts';
+import type { ViolationWindow } from '#engine/simulation/invariants/checker.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
+import type { Frame } from '#runs/playback/types.ts';
 
 /** The operations that have contradicted each other by this frame, if a violated invariant can name them. */
 export function findViolationWindow({ checkers }: World, frame: Frame): ViolationWindow | undefined {

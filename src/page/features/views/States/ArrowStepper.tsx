@@ -1,6 +1,6 @@
-import { formatPlaybackClock } from '../../../format/clock.ts';
-import type { ChartArrow } from '../../../simulation/machines/statechart.ts';
-import { applyTerms } from '../../../simulation/scenarios/terms.ts';
+import { formatPlaybackClock } from '#common/format/clock.ts';
+import type { ChartArrow } from '#engine/simulation/machines/statechart.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
 import { Button, CloseIcon, IconButton, useEscape } from '../../../ui/index.ts';
 import type { ChartModel } from './chartModel.ts';
 import styles from './Details.module.css';

@@ -1,9 +1,9 @@
 import { type CSSProperties, type Ref, useState } from 'react';
-import { estimateTextWidth } from '../../../scene/parts/text.ts';
-import { type ChartArrow, getArrowId, OFF } from '../../../simulation/machines/statechart.ts';
-import { applyTerms } from '../../../simulation/scenarios/terms.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { estimateTextWidth } from '#engine/scene/parts/text.ts';
+import { type ChartArrow, getArrowId, OFF } from '#engine/simulation/machines/statechart.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
 import { cx, formatCounted } from '../../../ui/index.ts';
-import { sumBy } from '../../../utils/math.ts';
 import { formatCauses, LABEL_FONT_PX } from './arrowLabel.ts';
 import styles from './Chart.module.css';
 import type { ChartModel } from './chartModel.ts';

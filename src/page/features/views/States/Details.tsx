@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
-import { formatPlaybackClock } from '../../../format/clock.ts';
-import { formatDuration } from '../../../format/duration.ts';
-import { describeStatus } from '../../../narration/processConditions.ts';
-import { OFF } from '../../../simulation/machines/statechart.ts';
+import { formatPlaybackClock } from '#common/format/clock.ts';
+import { formatDuration } from '#common/format/duration.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { describeStatus } from '#engine/narration/processConditions.ts';
+import { OFF } from '#engine/simulation/machines/statechart.ts';
 import { Button, ChevronDownIcon, cx, Menu, MenuButton, type MenuItem } from '../../../ui/index.ts';
-import { capitalize } from '../../../utils/text.ts';
 import { openCard } from '../../session/cards/openCard.ts';
 import { useIsPlaying, useSessionStore } from '../../session/useSession.ts';
 import type { ChartKind, ChartModel } from './chartModel.ts';

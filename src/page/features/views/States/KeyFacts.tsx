@@ -1,7 +1,7 @@
-import { formatFact } from '../../../narration/formatFact.ts';
-import type { ProcessView } from '../../../simulation/kernel/types.ts';
-import { getMachineProcess } from '../../../simulation/machines/machineProcess.ts';
-import { applyTerms } from '../../../simulation/scenarios/terms.ts';
+import { formatFact } from '#engine/narration/formatFact.ts';
+import type { ProcessView } from '#engine/simulation/kernel/types.ts';
+import { getMachineProcess } from '#engine/simulation/machines/machineProcess.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
 import { cx } from '../../../ui/index.ts';
 import { useSession } from '../../session/useSession.ts';
 import styles from './KeyFacts.module.css';

@@ -1,6 +1,6 @@
 import { useEffectEvent, useLayoutEffect, useRef } from 'react';
+import { clamp } from '#common/utils/math.ts';
 import { useMediaQuery } from '../../../ui/index.ts';
-import { clamp } from '../../../utils/math.ts';
 import { useIsPlaying } from '../../session/useSession.ts';
 import { Chart, type ChartProps } from './Chart.tsx';
 import type { Box } from './layout.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
-import type { Viewport } from '../../../scene/scene.ts';
-import type { ChartArrow } from '../../../simulation/machines/statechart.ts';
+import type { Viewport } from '#engine/scene/scene.ts';
+import type { ChartArrow } from '#engine/simulation/machines/statechart.ts';
 import { cx } from '../../../ui/index.ts';
 import { usePauseAndSeek } from '../../session/parts/usePauseAndSeek.ts';
 import { useViewport } from '../../stage/useViewport.ts';

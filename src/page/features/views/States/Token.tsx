@@ -1,5 +1,5 @@
 import { type CSSProperties, useLayoutEffect, useRef } from 'react';
-import type { ProcessStatus } from '../../../simulation/kernel/types.ts';
+import type { ProcessStatus } from '#engine/simulation/kernel/types.ts';
 import { cx, ScissorsIcon, useMediaQuery } from '../../../ui/index.ts';
 import styles from './Chart.module.css';
 import type { Point } from './layout.ts';

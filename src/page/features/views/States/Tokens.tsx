@@ -1,5 +1,5 @@
-import type { Address, Micros, ProcessView, RunningTimer } from '../../../simulation/kernel/types.ts';
-import { getArrowId } from '../../../simulation/machines/statechart.ts';
+import type { Address, Micros, ProcessView, RunningTimer } from '#engine/simulation/kernel/types.ts';
+import { getArrowId } from '#engine/simulation/machines/statechart.ts';
 import { MenuButton } from '../../../ui/index.ts';
 import styles from './Chart.module.css';
 import type { ChartModel } from './chartModel.ts';

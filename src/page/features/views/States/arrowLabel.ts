@@ -1,4 +1,4 @@
-import { estimateTextWidth } from '../../../scene/parts/text.ts';
+import { estimateTextWidth } from '#engine/scene/parts/text.ts';
 
 /** `Chart.module.css` has the same sizes. */
 export const LABEL_FONT_PX = { row: 14, column: 12 };

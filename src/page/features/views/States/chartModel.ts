@@ -1,10 +1,10 @@
 import { useEffect, useMemo, useReducer } from 'react';
-import { TraceReplay } from '../../../playback/traceReplay.ts';
-import { getStatusLabel } from '../../../scene/faults.ts';
-import { parseAddress } from '../../../simulation/kernel/addresses.ts';
-import { getProcesses } from '../../../simulation/kernel/processLookup.ts';
-import type { Address, ProcessView, WorldView } from '../../../simulation/kernel/types.ts';
-import { getMachineProcess, hasStatechart, type MachineProcess } from '../../../simulation/machines/machineProcess.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { getStatusLabel } from '#engine/scene/faults.ts';
+import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address, ProcessView, WorldView } from '#engine/simulation/kernel/types.ts';
+import { getMachineProcess, hasStatechart, type MachineProcess } from '#engine/simulation/machines/machineProcess.ts';
 import {
   type ChartArrow,
   type ChartState,
@@ -12,11 +12,11 @@ import {
   listStates,
   OFF,
   type Statechart,
-} from '../../../simulation/machines/statechart.ts';
-import { withDisplayNamesCapitalised } from '../../../simulation/scenarios/names.ts';
-import { applyTerms } from '../../../simulation/scenarios/terms.ts';
-import type { World } from '../../../simulation/scenarios/types.ts';
-import { capitalize } from '../../../utils/text.ts';
+} from '#engine/simulation/machines/statechart.ts';
+import { withDisplayNamesCapitalised } from '#engine/simulation/scenarios/names.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
+import { TraceReplay } from '#runs/playback/traceReplay.ts';
 import { useStepStore } from '../../session/steps/stepStore.ts';
 import { useFrame, useSession, useSessionStore } from '../../session/useSession.ts';
 import { getInitials, getStateId, isCutOff } from './processState.ts';

@@ -1,6 +1,6 @@
-import type { Size } from '../../../scene/parts/box.ts';
-import type { Statechart } from '../../../simulation/machines/statechart.ts';
-import { clamp } from '../../../utils/math.ts';
+import { clamp } from '#common/utils/math.ts';
+import type { Size } from '#engine/scene/parts/box.ts';
+import type { Statechart } from '#engine/simulation/machines/statechart.ts';
 import { type Layout, layOutColumn, layOutRow } from './layout.ts';
 import { layOutNarrowColumn } from './narrowLayout.ts';
 

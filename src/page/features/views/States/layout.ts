@@ -1,5 +1,5 @@
-import { type ChartArrow, type ChartState, OFF, type Statechart } from '../../../simulation/machines/statechart.ts';
-import { clamp } from '../../../utils/math.ts';
+import { clamp } from '#common/utils/math.ts';
+import { type ChartArrow, type ChartState, OFF, type Statechart } from '#engine/simulation/machines/statechart.ts';
 import { countNeededLines, type LabelRoom } from './arrowLabel.ts';
 
 /*

@@ -1,5 +1,5 @@
-import type { ChartArrow, Statechart } from '../../../simulation/machines/statechart.ts';
-import { clamp, sumBy } from '../../../utils/math.ts';
+import { clamp, sumBy } from '#common/utils/math.ts';
+import type { ChartArrow, Statechart } from '#engine/simulation/machines/statechart.ts';
 import { countNeededLines } from './arrowLabel.ts';
 import { COLUMN, type Layout, layOutColumn } from './layout.ts';
 

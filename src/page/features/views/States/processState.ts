@@ -1,8 +1,8 @@
-import { parseAddress } from '../../../simulation/kernel/addresses.ts';
-import { getCutOffAddresses } from '../../../simulation/kernel/partitionSides.ts';
-import type { Address, ProcessView, Rule, RunningTimer } from '../../../simulation/kernel/types.ts';
-import { getTimerEventType } from '../../../simulation/machines/machineEvent.ts';
-import { OFF, type Statechart } from '../../../simulation/machines/statechart.ts';
+import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import { getCutOffAddresses } from '#engine/simulation/kernel/partitionSides.ts';
+import type { Address, ProcessView, Rule, RunningTimer } from '#engine/simulation/kernel/types.ts';
+import { getTimerEventType } from '#engine/simulation/machines/machineEvent.ts';
+import { OFF, type Statechart } from '#engine/simulation/machines/statechart.ts';
 
 /** The id of the chart's state in which a process stands. */
 export const getStateId = ({ status, state }: ProcessView): string =>

@@ -1,9 +1,9 @@
-import { isKind } from '../../../simulation/kernel/trace.ts';
-import type { Micros, RunningTimer, TraceEntry } from '../../../simulation/kernel/types.ts';
-import { humanize } from '../../../simulation/machines/statechart.ts';
-import { withDisplayNames } from '../../../simulation/scenarios/names.ts';
-import { applyTerms } from '../../../simulation/scenarios/terms.ts';
-import type { World } from '../../../simulation/scenarios/types.ts';
+import { isKind } from '#engine/simulation/kernel/trace.ts';
+import type { Micros, RunningTimer, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { humanize } from '#engine/simulation/machines/statechart.ts';
+import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
 import { formatDuration } from '../../../ui/index.ts';
 import type { TransitionStep } from './transitionLog.ts';
 

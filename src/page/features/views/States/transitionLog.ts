@@ -1,6 +1,6 @@
-import { parseAddress } from '../../../simulation/kernel/addresses.ts';
-import type { Address, KernelEntry, StateTransition, TraceEntry, WorldView } from '../../../simulation/kernel/types.ts';
-import { getArrowId } from '../../../simulation/machines/statechart.ts';
+import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Address, KernelEntry, StateTransition, TraceEntry, WorldView } from '#engine/simulation/kernel/types.ts';
+import { getArrowId } from '#engine/simulation/machines/statechart.ts';
 
 /** The transitions that one process took on one event. `entry` is that event in the trace. */
 export type TransitionStep = { readonly entry: TraceEntry; readonly transitions: readonly StateTransition[] };

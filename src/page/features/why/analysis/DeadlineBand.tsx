@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react';
-import type { Deadline } from '../../../narration/fix.ts';
-import type { Micros } from '../../../simulation/kernel/types.ts';
+import type { Deadline } from '#engine/narration/fix.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 import { cx, formatDuration } from '../../../ui/index.ts';
 import { useIsSharedRun, useSession } from '../../session/useSession.ts';
 import styles from './DeadlineBand.module.css';

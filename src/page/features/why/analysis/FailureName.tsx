@@ -1,5 +1,5 @@
-import { getPageAddress } from '../../../failures/pageId.ts';
-import { type Diagnosis, formatFailureName } from '../../../narration/fix.ts';
+import { getPageAddress } from '#engine/failures/pageId.ts';
+import { type Diagnosis, formatFailureName } from '#engine/narration/fix.ts';
 import styles from './Diagnosis.module.css';
 
 export type FailureNameProps = {

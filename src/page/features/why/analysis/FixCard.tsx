@@ -1,5 +1,5 @@
 import { type ReactNode, useId } from 'react';
-import { describeKey, type Fix, type VendorKey } from '../../../narration/fix.ts';
+import { describeKey, type Fix, type VendorKey } from '#engine/narration/fix.ts';
 import { Button, cx } from '../../../ui/index.ts';
 import { renderInlineCode } from '../../../ui/inlineCode.tsx';
 import { Label } from '../../../ui/Label.tsx';

@@ -1,7 +1,7 @@
 import { useId, useLayoutEffect, useRef } from 'react';
-import { formatCounted } from '../../../format/format.ts';
-import { type Diagnosis, type Fix, formatFailureName } from '../../../narration/fix.ts';
-import { msToMicros } from '../../../simulation/kernel/time.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { type Diagnosis, type Fix, formatFailureName } from '#engine/narration/fix.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { OnCallQuery } from '../../../state/sidePanel/runAnalysisQuery.ts';
 import { closeRunAnalysis } from '../../../state/sidePanel/sidePanel.ts';
 import { Button, CloseIcon, IconButton, useEscape, VisuallyHidden } from '../../../ui/index.ts';

@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from 'react';
-import { describeFruitlessSearch } from '../../../analysis/descriptions.ts';
-import { getDefaultFaultMix } from '../../../analysis/randomFaults.ts';
-import type { ShrunkRun } from '../../../analysis/worker.ts';
-import type { EventLimit } from '../../../simulation/scenarios/eventLimit.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import type { EventLimit } from '#engine/simulation/scenarios/eventLimit.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { describeFruitlessSearch } from '#runs/analysis/descriptions.ts';
+import { getDefaultFaultMix } from '#runs/analysis/randomFaults.ts';
+import type { ShrunkRun } from '#runs/analysis/worker.ts';
 import { Button } from '../../../ui/index.ts';
 import { getEventLimit, requestAnalysis } from '../../session/analysis/analysisClient.ts';
 import { useSession } from '../../session/useSession.ts';

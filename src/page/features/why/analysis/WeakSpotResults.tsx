@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react';
-import type { SingleFault } from '../../../analysis/faultSweep/singleFault.ts';
-import type { VulnerabilityStripView, VulnerablePeriodView } from '../../../analysis/faultSweep/stripView.ts';
+import type { SingleFault } from '#runs/analysis/faultSweep/singleFault.ts';
+import type { VulnerabilityStripView, VulnerablePeriodView } from '#runs/analysis/faultSweep/stripView.ts';
 import type { WeakSpotQuery } from '../../../state/sidePanel/runAnalysisQuery.ts';
 import { formatDuration, formatShare, Segmented, useIsPhone } from '../../../ui/index.ts';
 import { queryWeakSpots } from '../../session/analysis/runAnalysisQueries.ts';

@@ -1,7 +1,7 @@
-import type { Fix } from '../../../narration/fix.ts';
-import type { StageChoice } from '../../../simulation/scenarios/linkFormat.ts';
-import { sideBySide } from '../../../simulation/scenarios/sideBySide.ts';
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import type { Fix } from '#engine/narration/fix.ts';
+import type { StageChoice } from '#engine/simulation/scenarios/linkFormat.ts';
+import { sideBySide } from '#engine/simulation/scenarios/sideBySide.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 
 /** In characters. A longer list of settings takes the room of its picture. */
 const MAX_LABEL_LENGTH = 45;

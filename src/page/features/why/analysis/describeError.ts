@@ -1,4 +1,4 @@
-import { describeEventLimit, type EventLimit } from '../../../simulation/scenarios/eventLimit.ts';
+import { describeEventLimit, type EventLimit } from '#engine/simulation/scenarios/eventLimit.ts';
 
 const adviseShorterFile = (shorterMs: number) =>
   `To ask about a shorter run, save this one as a file, and set its “untilMs” to ${shorterMs}.`;

@@ -1,5 +1,5 @@
-import { formatDuration } from '../../../format/duration.ts';
-import type { Micros } from '../../../simulation/kernel/types.ts';
+import { formatDuration } from '#common/format/duration.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 
 /** The part of a run that an answer's numbers cover: its harms up to `knownMicros`, and its fixes up to `untilMicros`. */
 export type AnswerPeriod = { readonly knownMicros: Micros; readonly untilMicros: Micros };

@@ -1,5 +1,5 @@
 import { createContext, type ReactNode, useContext } from 'react';
-import { type Diagnosis, type Fix, formatDiagnosis } from '../../../narration/fix.ts';
+import { type Diagnosis, type Fix, formatDiagnosis } from '#engine/narration/fix.ts';
 import { useSession } from '../../session/useSession.ts';
 import { TimedText } from '../TimedText.tsx';
 import styles from './Diagnosis.module.css';

@@ -1,8 +1,8 @@
-import type { Fix } from '../../../narration/fix.ts';
-import type { Command, Micros } from '../../../simulation/kernel/types.ts';
-import { formatCommand } from '../../../simulation/scenarios/formatCommand.ts';
-import { isNetworkRecovery } from '../../../simulation/scenarios/recoveries.ts';
-import type { ScenarioEntry, World } from '../../../simulation/scenarios/types.ts';
+import type { Fix } from '#engine/narration/fix.ts';
+import type { Command, Micros } from '#engine/simulation/kernel/types.ts';
+import { formatCommand } from '#engine/simulation/scenarios/formatCommand.ts';
+import { isNetworkRecovery } from '#engine/simulation/scenarios/recoveries.ts';
+import type { ScenarioEntry, World } from '#engine/simulation/scenarios/types.ts';
 import type { OnCallAttempt } from '../../../state/sidePanel/runAnalysisQuery.ts';
 import { formatDuration } from '../../../ui/index.ts';
 

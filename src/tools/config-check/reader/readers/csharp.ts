@@ -1,4 +1,4 @@
-import { capitalize } from '../../../utils/text.ts';
+import { capitalize } from '#common/utils/text.ts';
 import type { ParsedFile } from '../parseFile.ts';
 import { type Field, type FieldValue, type Place, type StackKeys, type Subject, UNNAMED } from '../types.ts';
 import { absentValue, agreeOn, type Found, REFERENCE, readValue, toName, unknownValue } from '../values.ts';

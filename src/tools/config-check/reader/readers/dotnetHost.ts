@@ -1,5 +1,5 @@
-import { normalizeKey } from '../../../vendors/lookup.ts';
-import { formatTimeSpan } from '../../../vendors/timeSpan.ts';
+import { normalizeKey } from '#engine/vendors/lookup.ts';
+import { formatTimeSpan } from '#engine/vendors/timeSpan.ts';
 import { type ConfigEntry, readFlags } from '../entry.ts';
 import type { ParsedFile } from '../parseFile.ts';
 import { getProgram, listCommands, type Word } from '../shell.ts';

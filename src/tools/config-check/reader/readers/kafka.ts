@@ -1,5 +1,5 @@
-import { editDistance } from '../../../simulation/scenarios/validation.ts';
-import { normalizeKey } from '../../../vendors/lookup.ts';
+import { editDistance } from '#engine/simulation/scenarios/validation.ts';
+import { normalizeKey } from '#engine/vendors/lookup.ts';
 import { type Field, formatPlace, type Refusal, type StackKeys } from '../types.ts';
 import { type Found, isExpression } from '../values.ts';
 

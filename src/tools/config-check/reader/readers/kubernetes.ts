@@ -1,4 +1,4 @@
-import { sumBy } from '../../../utils/math.ts';
+import { sumBy } from '#common/utils/math.ts';
 import { MAX_CONFIG_BYTES, refuseFile } from '../decode.ts';
 import { type ConfigEntry, overLimit, readFlags, splitWords } from '../entry.ts';
 import { isSidekiqConfig, type ParsedFile, takeWithinLimit } from '../parseFile.ts';

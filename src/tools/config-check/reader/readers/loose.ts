@@ -1,6 +1,6 @@
-import { normalizeKey } from '../../../vendors/lookup.ts';
-import type { VendorRow } from '../../../vendors/row.ts';
-import { isKafka } from '../../../vendors/stacks.ts';
+import { normalizeKey } from '#engine/vendors/lookup.ts';
+import type { VendorRow } from '#engine/vendors/row.ts';
+import { isKafka } from '#engine/vendors/stacks.ts';
 import type { ConfigEntry } from '../entry.ts';
 import type { ParsedFile } from '../parseFile.ts';
 import { type Facts, type Field, type IgnoredKey, type StackKeys, type Subject, UNNAMED } from '../types.ts';

@@ -1,5 +1,5 @@
-import { normalizeKey } from '../../../vendors/lookup.ts';
-import type { VendorRow, VendorUnit } from '../../../vendors/row.ts';
+import { normalizeKey } from '#engine/vendors/lookup.ts';
+import type { VendorRow, VendorUnit } from '#engine/vendors/row.ts';
 import type { Field, FieldValue, StackKeys } from '../types.ts';
 import { type Found, isExpression, readValue, unknownValue } from '../values.ts';
 import { getClientRow } from './kafka.ts';

@@ -1,4 +1,4 @@
-import { normalizeKey } from '../../../vendors/lookup.ts';
+import { normalizeKey } from '#engine/vendors/lookup.ts';
 import type { ParsedFile } from '../parseFile.ts';
 import { takeWithinLimit } from '../parseFile.ts';
 import type { Definition, Field, FieldValue, IgnoredKey, StackKeys, Subject } from '../types.ts';

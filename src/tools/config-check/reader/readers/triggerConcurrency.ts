@@ -1,4 +1,4 @@
-import { sumBy } from '../../../utils/math.ts';
+import { sumBy } from '#common/utils/math.ts';
 import { get, getText, type Tree } from '../tree.ts';
 import type { Facts, FieldValue, StackKeys } from '../types.ts';
 import { absentValue, parseBoolean, REFERENCE, readValue, toDefinition } from '../values.ts';

@@ -1,6 +1,6 @@
-import { formatDuration } from '../../../format/duration.ts';
-import { msToMicros } from '../../../simulation/kernel/time.ts';
-import type { Writable } from '../../../utils/values.ts';
+import { formatDuration } from '#common/format/duration.ts';
+import type { Writable } from '#common/utils/values.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import { keepWhere } from '../../collections/lists.ts';
 import { parseDisposalStatus } from '../../values/disposal.ts';
 import { isCancellation, isWaitingStatus } from '../../values/outcomes.ts';

@@ -1,5 +1,5 @@
-import { formatCounted } from '../../../format/format.ts';
-import { describeValue } from '../../../simulation/scenarios/validation.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { describeValue } from '#engine/simulation/scenarios/validation.ts';
 import { memoize } from '../../collections/memoize.ts';
 import { type ImportQuestion, LogParseError } from '../../file/logParseError.ts';
 import { type OnProgress, trackProgress } from '../../file/progress.ts';

@@ -1,4 +1,4 @@
-import { formatCounted } from '../../../format/format.ts';
+import { formatCounted } from '#common/format/format.ts';
 
 type DedupeOptions<Item> = {
   /** The values that identify an item, together with `getKeyTime`. */

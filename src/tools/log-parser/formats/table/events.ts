@@ -1,5 +1,5 @@
-import { formatCounted } from '../../../format/format.ts';
-import { describeValue } from '../../../simulation/scenarios/validation.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { describeValue } from '#engine/simulation/scenarios/validation.ts';
 import { LogParseError } from '../../file/logParseError.ts';
 import { parseDisposalStatus } from '../../values/disposal.ts';
 import type { JobEventType } from '../../values/eventTypes.ts';

@@ -1,6 +1,6 @@
-import { formatDuration } from '../../../format/duration.ts';
-import { formatCounted } from '../../../format/format.ts';
-import { msToMicros } from '../../../simulation/kernel/time.ts';
+import { formatDuration } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { ParsedAttempt } from '../parsedAttempt.ts';
 
 /** A silence this many times the mean interval is a gap: the export wasn't running. */

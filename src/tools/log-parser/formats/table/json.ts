@@ -1,5 +1,5 @@
-import { formatCounted } from '../../../format/format.ts';
-import { isObject, tryParseJson } from '../../../utils/values.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { isObject, tryParseJson } from '#common/utils/values.ts';
 import { LazyRows } from '../../collections/lazyRows.ts';
 import { takeFirst } from '../../collections/lists.ts';
 import { LogParseError } from '../../file/logParseError.ts';

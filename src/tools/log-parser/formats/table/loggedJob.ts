@@ -1,4 +1,4 @@
-import type { NextRetry } from '../../../simulation/log-evidence/nextRetry.ts';
+import type { NextRetry } from '#engine/simulation/log-evidence/nextRetry.ts';
 import type { Disposal } from '../../values/disposal.ts';
 import { getRoundedSpan, type ParsedAttempt } from '../parsedAttempt.ts';
 

@@ -1,4 +1,4 @@
-import { sumBy } from '../../../utils/math.ts';
+import { sumBy } from '#common/utils/math.ts';
 import { parseEventType } from '../../values/eventTypes.ts';
 import { createOutcomeParser, isEmptyCell, isErrorColumn } from '../../values/outcomes.ts';
 import type { Table } from './table.ts';

@@ -1,4 +1,4 @@
-import type { NextRetry } from '../../../simulation/log-evidence/nextRetry.ts';
+import type { NextRetry } from '#engine/simulation/log-evidence/nextRetry.ts';
 import { splitIdentifier } from '../../values/eventTypes.ts';
 import { parseRetryMessage, parseRetryStatus } from '../../values/nextRetry.ts';
 import { isEmptyCell, hasError as isTruthyCell } from '../../values/outcomes.ts';

@@ -1,4 +1,4 @@
-import { formatCounted } from '../../../format/format.ts';
+import { formatCounted } from '#common/format/format.ts';
 import { median } from '../../collections/median.ts';
 import type { ParsedAttempt, RowAttempt } from '../parsedAttempt.ts';
 import type { ReportBuilder } from '../reportBuilder.ts';

@@ -1,5 +1,5 @@
 import { dsvFormat } from 'd3-dsv';
-import { formatCount, formatCounted } from '../../../format/format.ts';
+import { formatCount, formatCounted } from '#common/format/format.ts';
 import { LazyRows, type Row } from '../../collections/lazyRows.ts';
 import { takeFirst } from '../../collections/lists.ts';
 import { NOT_A_LOG } from '../../file/isLog.ts';

@@ -1,5 +1,5 @@
-import { describeValue } from '../../../simulation/scenarios/validation.ts';
-import { sumBy } from '../../../utils/math.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { describeValue } from '#engine/simulation/scenarios/validation.ts';
 import { LazyRows } from '../../collections/lazyRows.ts';
 import { LogParseError } from '../../file/logParseError.ts';
 import type { OnProgress } from '../../file/progress.ts';

@@ -1,4 +1,4 @@
-import type { LogFinding } from '../../../simulation/log-evidence/finding.ts';
+import type { LogFinding } from '#engine/simulation/log-evidence/finding.ts';
 import type { ClockFormat } from '../../values/dates.ts';
 import type { ErrorLines } from '../logEntry.ts';
 import { DayResolver, shiftToNearestDay } from './days.ts';

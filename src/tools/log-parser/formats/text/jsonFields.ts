@@ -1,5 +1,5 @@
-import type { Json } from '../../../simulation/kernel/types.ts';
-import { isObject } from '../../../utils/values.ts';
+import { isObject } from '#common/utils/values.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
 
 /* Where JSON formatters and log services put a line's message, time and origin. */
 

@@ -1,4 +1,4 @@
-import { tryParseJson } from '../../../utils/values.ts';
+import { tryParseJson } from '#common/utils/values.ts';
 import { getRoleCandidates } from '../table/columnRoles.ts';
 import { type Fields, getSource, getTime, isFields } from './jsonFields.ts';
 import { stripPrefixes } from './prefixes.ts';

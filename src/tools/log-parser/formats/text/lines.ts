@@ -1,4 +1,4 @@
-import { tryParseJson } from '../../../utils/values.ts';
+import { tryParseJson } from '#common/utils/values.ts';
 import { type Fields, getMessage, getSource, getTime, isFields } from './jsonFields.ts';
 import { parseLogfmt } from './logfmt.ts';
 import { stripPrefixes } from './prefixes.ts';

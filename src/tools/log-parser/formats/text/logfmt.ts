@@ -1,4 +1,4 @@
-import { tryParseJson } from '../../../utils/values.ts';
+import { tryParseJson } from '#common/utils/values.ts';
 import type { Fields } from './jsonFields.ts';
 
 const HAS_MESSAGE = /(?:^| )(?:msg|message)=/;

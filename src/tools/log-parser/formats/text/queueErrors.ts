@@ -1,4 +1,4 @@
-import type { QueueFinding } from '../../../simulation/log-evidence/finding.ts';
+import type { QueueFinding } from '#engine/simulation/log-evidence/finding.ts';
 import { shortenError } from '../../values/errorMessages.ts';
 import type { LogLine, TimedEvent } from './types.ts';
 

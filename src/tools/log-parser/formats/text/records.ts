@@ -1,5 +1,5 @@
 import { dsvFormat } from 'd3-dsv';
-import { tryParseJson } from '../../../utils/values.ts';
+import { tryParseJson } from '#common/utils/values.ts';
 import { type Fields, getMessage, getTime, isFields } from './jsonFields.ts';
 import { hasAttemptColumns } from './jsonRows.ts';
 

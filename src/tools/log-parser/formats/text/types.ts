@@ -1,5 +1,5 @@
-import type { Json } from '../../../simulation/kernel/types.ts';
-import type { NextRetry } from '../../../simulation/log-evidence/nextRetry.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import type { NextRetry } from '#engine/simulation/log-evidence/nextRetry.ts';
 import type { Disposal } from '../../values/disposal.ts';
 import type { LogEntry } from '../logEntry.ts';
 import type { ParsedAttempt } from '../parsedAttempt.ts';

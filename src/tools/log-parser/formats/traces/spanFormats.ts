@@ -1,4 +1,4 @@
-import { isObject } from '../../../utils/values.ts';
+import { isObject } from '#common/utils/values.ts';
 
 /*
  * Reads the spans of three export formats into one shape:

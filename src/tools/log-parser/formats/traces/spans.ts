@@ -1,4 +1,4 @@
-import type { NextRetry } from '../../../simulation/log-evidence/nextRetry.ts';
+import type { NextRetry } from '#engine/simulation/log-evidence/nextRetry.ts';
 import type { Attributes, RawSpan } from './spanFormats.ts';
 
 /*

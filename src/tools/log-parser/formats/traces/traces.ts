@@ -1,4 +1,4 @@
-import { formatCounted } from '../../../format/format.ts';
+import { formatCounted } from '#common/format/format.ts';
 import { LogParseError } from '../../file/logParseError.ts';
 import { UNIX_CLOCK } from '../../values/clock.ts';
 import type { ParsedAttempt, ParsedAttempts } from '../parsedAttempt.ts';

@@ -1,5 +1,5 @@
-import type { ErrorCounts, RetryEvidence } from '../../../simulation/log-evidence/errorGroup.ts';
-import { sumBy } from '../../../utils/math.ts';
+import { sumBy } from '#common/utils/math.ts';
+import type { ErrorCounts, RetryEvidence } from '#engine/simulation/log-evidence/errorGroup.ts';
 import { countWhere } from '../../collections/lists.ts';
 import { MIN_OUTAGE_MS } from '../history/burstCause.ts';
 import { awaitsRetry, countAttempts, isRunning } from '../history/failedJobs.ts';

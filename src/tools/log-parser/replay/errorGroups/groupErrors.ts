@@ -3,7 +3,7 @@ import {
   MAX_ERROR_LENGTH,
   MAX_NAMED_ERRORS,
   type RetryEvidence,
-} from '../../../simulation/log-evidence/errorGroup.ts';
+} from '#engine/simulation/log-evidence/errorGroup.ts';
 import { isShutdownError } from '../../values/errorMessages.ts';
 import { groupBy, groupByTemplate } from '../../values/messageTemplates.ts';
 import { endsInFailure } from '../history/failedJobs.ts';

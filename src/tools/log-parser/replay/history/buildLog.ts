@@ -1,6 +1,6 @@
-import { formatCounted } from '../../../format/format.ts';
-import type { NextRetry } from '../../../simulation/log-evidence/nextRetry.ts';
-import type { Writable } from '../../../utils/values.ts';
+import { formatCounted } from '#common/format/format.ts';
+import type { Writable } from '#common/utils/values.ts';
+import type { NextRetry } from '#engine/simulation/log-evidence/nextRetry.ts';
 import type { Groups } from '../../collections/groups.ts';
 import { keepWhere } from '../../collections/lists.ts';
 import { LogParseError } from '../../file/logParseError.ts';

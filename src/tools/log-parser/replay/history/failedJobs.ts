@@ -1,5 +1,5 @@
-import { isRetryPending } from '../../../simulation/log-evidence/nextRetry.ts';
-import { sumBy } from '../../../utils/math.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { isRetryPending } from '#engine/simulation/log-evidence/nextRetry.ts';
 import { isUndone } from '../../report/logReport.ts';
 import type { QueueLog, RecordedJob } from './log.ts';
 

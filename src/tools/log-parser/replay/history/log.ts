@@ -1,6 +1,6 @@
-import type { ErrorGroup, RetryEvidence } from '../../../simulation/log-evidence/errorGroup.ts';
-import type { LogFinding } from '../../../simulation/log-evidence/finding.ts';
-import type { NextRetry } from '../../../simulation/log-evidence/nextRetry.ts';
+import type { ErrorGroup, RetryEvidence } from '#engine/simulation/log-evidence/errorGroup.ts';
+import type { LogFinding } from '#engine/simulation/log-evidence/finding.ts';
+import type { NextRetry } from '#engine/simulation/log-evidence/nextRetry.ts';
 import type { Fate } from '../../report/logReport.ts';
 import type { LogClock } from '../../values/clock.ts';
 import type { FailureBurst, LoggedOutage } from './outages.ts';

@@ -1,4 +1,4 @@
-import { formatCounted } from '../../../format/format.ts';
+import { formatCounted } from '#common/format/format.ts';
 import type { Groups } from '../../collections/groups.ts';
 import { median } from '../../collections/median.ts';
 import type { LostWorker } from './log.ts';

@@ -1,6 +1,6 @@
-import { log } from '../../../simulation/kernel/mathematics.ts';
-import { type BurstEvidence, isSilence, measureBurst } from '../../../simulation/log-evidence/burstEvidence.ts';
-import { clamp, sum, sumBy } from '../../../utils/math.ts';
+import { clamp, sum, sumBy } from '#common/utils/math.ts';
+import { log } from '#engine/simulation/kernel/mathematics.ts';
+import { type BurstEvidence, isSilence, measureBurst } from '#engine/simulation/log-evidence/burstEvidence.ts';
 import type { Groups } from '../../collections/groups.ts';
 import { median } from '../../collections/median.ts';
 import { type BurstCause, classifyBurst, hasRecovered, listUnrelatedFailures } from './burstCause.ts';

@@ -1,4 +1,4 @@
-import { maxOf } from '../../../utils/math.ts';
+import { maxOf } from '#common/utils/math.ts';
 import type { Groups } from '../../collections/groups.ts';
 import { countLeading } from '../../collections/lists.ts';
 import { median } from '../../collections/median.ts';

@@ -1,4 +1,4 @@
-import { formatCounted } from '../../../format/format.ts';
+import { formatCounted } from '#common/format/format.ts';
 import { Groups } from '../../collections/groups.ts';
 import { keepWhere } from '../../collections/lists.ts';
 import { LogParseError } from '../../file/logParseError.ts';

@@ -1,4 +1,4 @@
-import { maxOf } from '../../../utils/math.ts';
+import { maxOf } from '#common/utils/math.ts';
 import { median } from '../../collections/median.ts';
 import { awaitsRetry, countAttempts, isRunning, listUndoneJobs } from '../history/failedJobs.ts';
 import type { QueueLog, RecordedJob } from '../history/log.ts';

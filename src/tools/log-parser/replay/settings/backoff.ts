@@ -1,5 +1,5 @@
-import type { Parameters } from '../../../simulation/kernel/types.ts';
-import { clamp, maxOf, sum } from '../../../utils/math.ts';
+import { clamp, maxOf, sum } from '#common/utils/math.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
 import { median } from '../../collections/median.ts';
 import type { TimelineAttempt } from './attemptTimeline.ts';
 import { type BackoffCurve, fitBackoffCurve, getCurveDelayMs, type RetryDelay } from './backoffCurve.ts';

@@ -1,5 +1,5 @@
-import { exp, log, power } from '../../../simulation/kernel/mathematics.ts';
-import { clamp, sumBy } from '../../../utils/math.ts';
+import { clamp, sumBy } from '#common/utils/math.ts';
+import { exp, log, power } from '#engine/simulation/kernel/mathematics.ts';
 
 /** The typical delay before the nth retry, without jitter. */
 export type RetryDelay = { readonly retry: number; readonly delayMs: number };

@@ -1,6 +1,6 @@
-import { formatDuration } from '../../../format/duration.ts';
-import { formatCounted } from '../../../format/format.ts';
-import type { Parameters } from '../../../simulation/kernel/types.ts';
+import { formatDuration } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
 import { createBackoff } from './backoff.ts';
 
 /** The few settings that decide a what-if, in the form in which users check and correct them. */

@@ -1,6 +1,6 @@
-import type { Parameters } from '../../../simulation/kernel/types.ts';
-import { MAX_JOB_MS } from '../../../simulation/scenarios/commands.ts';
-import { clamp, maxOf, sum, sumBy } from '../../../utils/math.ts';
+import { clamp, maxOf, sum, sumBy } from '#common/utils/math.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import { MAX_JOB_MS } from '#engine/simulation/scenarios/commands.ts';
 import { listAttempts } from '../../collections/lists.ts';
 import { median } from '../../collections/median.ts';
 import { hasExpiredLock } from '../../values/errorMessages.ts';

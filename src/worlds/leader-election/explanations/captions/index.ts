@@ -1,18 +1,18 @@
-import { formatExactMs, formatMs } from '../../../../format/duration.ts';
-import { agree, type CaptionContext, getAddresses } from '../../../../narration/captionContext.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { agree, type CaptionContext, getAddresses } from '#engine/narration/captionContext.ts';
 import {
   type CaptionRule,
   type CaptionSentence,
   createRuleBuilder,
   Priority,
   unchanged,
-} from '../../../../narration/captionRule.ts';
-import { createFaultRules } from '../../../../narration/faultCaptions.ts';
-import { formatOrdinal } from '../../../../narration/wording.ts';
-import { getDataOrDisk, getProcess, getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { isPlaygroundId } from '../../../../simulation/scenarios/playgroundPreset.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+} from '#engine/narration/captionRule.ts';
+import { createFaultRules } from '#engine/narration/faultCaptions.ts';
+import { formatOrdinal } from '#engine/narration/wording.ts';
+import { getDataOrDisk, getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { isPlaygroundId } from '#engine/simulation/scenarios/playgroundPreset.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
 import { hasLockService, LOCK_SERVICE } from '../../model/protocol/addresses.ts';
 import type { Entry, LeaderElection } from '../../model/types.ts';
 import { getJobId, getToken } from '../entries.ts';

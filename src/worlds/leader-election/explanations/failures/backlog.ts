@@ -1,8 +1,8 @@
-import { capacityFor } from '../../../../failures/formulas.ts';
-import { formatMs } from '../../../../format/duration.ts';
-import { formatCounted } from '../../../../format/format.ts';
-import { createAddress } from '../../../../simulation/kernel/addresses.ts';
-import { BROKER, RESULT_STORE } from '../../../shared/model/addresses.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { capacityFor } from '#engine/failures/formulas.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import { BROKER, RESULT_STORE } from '../../../common/model/addresses.ts';
 import { STORAGE } from '../../model/protocol/addresses.ts';
 import { getLeadershipStarts } from '../why/leadershipHistory.ts';
 import { at, findCut, findStop, pickFault } from './conditions.ts';

@@ -1,7 +1,7 @@
-import { isOnLink } from '../../../../failures/faults.ts';
-import { TRUE_RATE_PPM } from '../../../../simulation/kernel/processClock.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { sumBy } from '../../../../utils/math.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { isOnLink } from '#engine/failures/faults.ts';
+import { TRUE_RATE_PPM } from '#engine/simulation/kernel/processClock.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { getCoordinators, hasLockService, LOCK_SERVICE } from '../../model/protocol/addresses.ts';
 import { getRoundTripMs } from '../../model/protocol/timing.ts';
 import type { LeaderElectionEvidence as Evidence, LeaderElectionFault as Fault } from './types.ts';

@@ -1,7 +1,7 @@
-import { roundDown, roundUp, SECOND_MS } from '../../../../failures/formulas.ts';
-import { formatExactMs, formatMs } from '../../../../format/duration.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import { sumBy } from '../../../../utils/math.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { roundDown, roundUp, SECOND_MS } from '#engine/failures/formulas.ts';
+import { timeLink } from '#engine/narration/wording.ts';
 import type { Params } from '../../model/parameters.ts';
 import { hasLockService } from '../../model/protocol/addresses.ts';
 import { getMaxSilenceMs } from '../../model/protocol/detector.ts';

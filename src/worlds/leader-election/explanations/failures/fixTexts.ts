@@ -1,4 +1,4 @@
-import type { FixTexts } from '../../../../failures/failureTexts.ts';
+import type { FixTexts } from '#engine/failures/failureTexts.ts';
 
 export const fixTexts = {
   'longer-failure-timeout': {

@@ -1,5 +1,5 @@
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { sumBy } from '../../../../utils/math.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
 import { getLeaderlessGaps, type LeaderlessGap } from '../why/leadershipHistory.ts';
 import type { LeaderElectionEvidence as Evidence, LeaderElectionFault as Fault } from './types.ts';
 

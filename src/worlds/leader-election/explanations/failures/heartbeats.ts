@@ -1,9 +1,9 @@
-import { roundDown, timeoutFor } from '../../../../failures/formulas.ts';
-import { formatExactMs, formatMs } from '../../../../format/duration.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import { microsToMs } from '../../../../simulation/kernel/time.ts';
-import { maxOf } from '../../../../utils/math.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { maxOf } from '#common/utils/math.ts';
+import { roundDown, timeoutFor } from '#engine/failures/formulas.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
 import type { Params } from '../../model/parameters.ts';
 import { getNumber, hasLockService } from '../../model/protocol/addresses.ts';
 import { getMaxSilenceMs } from '../../model/protocol/detector.ts';

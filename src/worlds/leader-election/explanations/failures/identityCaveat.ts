@@ -1,4 +1,4 @@
-import { formatExactMs } from '../../../../format/duration.ts';
+import { formatExactMs } from '#common/format/duration.ts';
 import { hasLockService } from '../../model/protocol/addresses.ts';
 import { getLeaseTiming } from '../../model/protocol/timing.ts';
 import { at, findStop } from './conditions.ts';

@@ -1,9 +1,9 @@
-import { formatProcedure } from '../../../../failures/advice.ts';
-import { roundUp } from '../../../../failures/formulas.ts';
-import { formatMs } from '../../../../format/duration.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatProcedure } from '#engine/failures/advice.ts';
+import { roundUp } from '#engine/failures/formulas.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../../model/parameters.ts';
 import { hasLockService, LOCK_SERVICE } from '../../model/protocol/addresses.ts';
 import { getLeaseTiming, isJudgedByService } from '../../model/protocol/timing.ts';

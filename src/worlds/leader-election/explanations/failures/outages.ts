@@ -1,5 +1,5 @@
-import { formatMs } from '../../../../format/duration.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
 import { getCoordinators, hasLockService, LOCK_SERVICE } from '../../model/protocol/addresses.ts';
 import { at, findCut, findOutage, findStop, getCandidates, pickIncident } from './conditions.ts';
 import { FIND_PAUSES, getFailoverMs } from './failover.ts';

@@ -1,4 +1,4 @@
-import type { FixTexts } from '../../../../failures/failureTexts.ts';
+import type { FixTexts } from '#engine/failures/failureTexts.ts';
 
 /* Steps that a detector's advice quotes without the rest of their procedure. */
 export const LEASE_NEEDS_CLOCKS = 'A lease works only while all clocks run at nearly the same speed.';

@@ -1,10 +1,9 @@
-import { SECOND_MS } from '../../../../failures/formulas.ts';
-import { formatExactMs, formatMs } from '../../../../format/duration.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { maxOf } from '../../../../utils/math.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { maxOf } from '#common/utils/math.ts';
+import { SECOND_MS } from '#engine/failures/formulas.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../../model/parameters.ts';
 import { hasLockService } from '../../model/protocol/addresses.ts';
 import { getLeaseTiming } from '../../model/protocol/timing.ts';

@@ -1,4 +1,4 @@
-import { roundDown, roundUp, SECOND_MS, timeoutFor } from '../../../../failures/formulas.ts';
+import { roundDown, roundUp, SECOND_MS, timeoutFor } from '#engine/failures/formulas.ts';
 import type { Params } from '../../model/parameters.ts';
 import { getRoundTripMs } from '../../model/protocol/timing.ts';
 import type { LeaderElectionFix } from './types.ts';

@@ -1,6 +1,6 @@
-import { findProcessFault } from '../../../../narration/activeFaults.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import { findProcessFault } from '#engine/narration/activeFaults.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../../model/parameters.ts';
 import { hasLockService } from '../../model/protocol/addresses.ts';
 import { isStale, NO_FENCE, passFence } from '../../model/protocol/fence.ts';

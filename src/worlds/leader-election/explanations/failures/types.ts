@@ -1,6 +1,6 @@
-import type { RunEvidence } from '../../../../failures/evidence.ts';
-import type { Detection, Failure, StandardFix } from '../../../../failures/failure.ts';
-import type { Fault } from '../../../../failures/faults.ts';
+import type { RunEvidence } from '#engine/failures/evidence.ts';
+import type { Detection, Failure, StandardFix } from '#engine/failures/failure.ts';
+import type { Fault } from '#engine/failures/faults.ts';
 import type { LeaderElectionMetricId } from '../../model/metrics/index.ts';
 import type { LeaderElection } from '../../model/types.ts';
 import type { failureTexts } from './texts/index.ts';

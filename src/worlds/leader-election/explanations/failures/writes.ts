@@ -1,8 +1,8 @@
-import { formatMs } from '../../../../format/duration.ts';
-import { formatCounted } from '../../../../format/format.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
 import type { Params } from '../../model/parameters.ts';
 import { hasLockService, STORAGE } from '../../model/protocol/addresses.ts';
 import { isLate } from '../../model/protocol/fence.ts';

@@ -1,8 +1,8 @@
-import { formatMs } from '../../../../format/duration.ts';
-import type { ResultFact } from '../../../../scene/result/fact.ts';
-import { TRUE_RATE_PPM } from '../../../../simulation/kernel/processClock.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import { formatMs } from '#common/format/duration.ts';
+import type { ResultFact } from '#engine/scene/result/fact.ts';
+import { TRUE_RATE_PPM } from '#engine/simulation/kernel/processClock.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../../model/parameters.ts';
 import type { Entry } from '../../model/types.ts';
 import { endsLeadership } from './leadership.ts';

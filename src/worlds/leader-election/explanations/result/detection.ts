@@ -1,9 +1,9 @@
 import { greatest, group, pairs } from 'd3-array';
-import { formatMs } from '../../../../format/duration.ts';
-import type { ResultFact } from '../../../../scene/result/fact.ts';
-import { Periods } from '../../../../scene/result/periods.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import { formatMs } from '#common/format/duration.ts';
+import type { ResultFact } from '#engine/scene/result/fact.ts';
+import { Periods } from '#engine/scene/result/periods.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../../model/parameters.ts';
 import { LOCK_SERVICE } from '../../model/protocol/addresses.ts';
 import type { Entry } from '../../model/types.ts';

@@ -1,8 +1,8 @@
-import { formatProcesses } from '../../../../narration/wording.ts';
-import { formatAddress, parseAddress } from '../../../../simulation/kernel/addresses.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { capitalize } from '../../../../utils/text.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { formatProcesses } from '#engine/narration/wording.ts';
+import { formatAddress, parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
 import { isCoordinator } from '../../model/protocol/actingLeaders.ts';
 import { LOCK_SERVICE } from '../../model/protocol/addresses.ts';
 

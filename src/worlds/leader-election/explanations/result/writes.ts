@@ -1,8 +1,8 @@
 import { group } from 'd3-array';
-import { FACT_SEVERITY, type ResultFact } from '../../../../scene/result/fact.ts';
-import { nameOrCount } from '../../../../scene/result/factText.ts';
-import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import { FACT_SEVERITY, type ResultFact } from '#engine/scene/result/fact.ts';
+import { nameOrCount } from '#engine/scene/result/factText.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../../model/parameters.ts';
 import { STORAGE } from '../../model/protocol/addresses.ts';
 import { isLate, isStale, type LeaseGrant, NO_FENCE, passFence } from '../../model/protocol/fence.ts';

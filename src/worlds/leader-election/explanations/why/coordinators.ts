@@ -1,17 +1,17 @@
-import { formatExactMs, formatMs } from '../../../../format/duration.ts';
-import { findProcessFault, getParametersAt } from '../../../../narration/activeFaults.ts';
-import { findRoundTripImpediments } from '../../../../narration/impediments.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { findProcessFault, getParametersAt } from '#engine/narration/activeFaults.ts';
+import { findRoundTripImpediments } from '#engine/narration/impediments.ts';
 import {
   describeImpediments,
   explainLostMessages,
   explainTotalLoss,
   explainUnreachable,
   getPeriodMs,
-} from '../../../../narration/lostContact.ts';
-import { cite } from '../../../../narration/runHistory.ts';
-import type { Reason } from '../../../../narration/why.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/values.ts';
+} from '#engine/narration/lostContact.ts';
+import { cite } from '#engine/narration/runHistory.ts';
+import type { Reason } from '#engine/narration/why.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/values.ts';
 import { LOCK_SERVICE } from '../../model/protocol/addresses.ts';
 import { MAY_STILL_ACT } from '../../model/protocol/rules.ts';
 import { getLeaseTiming, isJudgedByService } from '../../model/protocol/timing.ts';

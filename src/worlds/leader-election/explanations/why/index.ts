@@ -1,6 +1,6 @@
-import { explainEntry, type Reasons } from '../../../../narration/why.ts';
-import { explainNotQueued, explainProducer, explainResultStore } from '../../../shared/explanations/jobExplanations.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+import { explainEntry, type Reasons } from '#engine/narration/why.ts';
+import { explainNotQueued, explainProducer, explainResultStore } from '../../../common/explanations/jobExplanations.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
 import { LOCK_SERVICE, STORAGE } from '../../model/protocol/addresses.ts';
 import { SUBMIT_ATTEMPTS } from '../../model/protocol/jobProducer.ts';
 import type { LeaderElection } from '../../model/types.ts';

@@ -1,26 +1,26 @@
-import { formatMs } from '../../../../format/duration.ts';
-import { findProcessFault } from '../../../../narration/activeFaults.ts';
-import { explainSkew, findRoundTripImpediments, findSlowDisk } from '../../../../narration/impediments.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { findProcessFault } from '#engine/narration/activeFaults.ts';
+import { explainSkew, findRoundTripImpediments, findSlowDisk } from '#engine/narration/impediments.ts';
 import {
   describeImpediments,
   explainLostMessages,
   explainTotalLoss,
   joinSentences,
-} from '../../../../narration/lostContact.ts';
-import { findObstacle, findProcessObstacle, type Obstacle } from '../../../../narration/obstacles.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import type { Reason } from '../../../../narration/why.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/values.ts';
-import { capitalize } from '../../../../utils/text.ts';
-import { explainSlowdown, NOW } from '../../../shared/explanations/faultExplanations.ts';
+} from '#engine/narration/lostContact.ts';
+import { findObstacle, findProcessObstacle, type Obstacle } from '#engine/narration/obstacles.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import type { Reason } from '#engine/narration/why.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/values.ts';
+import { explainSlowdown, NOW } from '../../../common/explanations/faultExplanations.ts';
 import {
   describeFaults,
   findProcessImpediments,
   findRaisedDelay,
   findRaisedLoss,
-} from '../../../shared/explanations/jobImpediments.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+} from '../../../common/explanations/jobImpediments.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
 import { getCoordinators, STORAGE } from '../../model/protocol/addresses.ts';
 import type { ElectionHistory, Entry, LeaderElection } from '../../model/types.ts';
 import { getJobId, isAboutJob, type JobEntry } from '../entries.ts';

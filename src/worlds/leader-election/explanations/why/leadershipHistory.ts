@@ -1,7 +1,7 @@
-import { findProcessFault } from '../../../../narration/activeFaults.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import type { Silence } from '../../../../narration/runHistory.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/values.ts';
+import { findProcessFault } from '#engine/narration/activeFaults.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import type { Silence } from '#engine/narration/runHistory.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/values.ts';
 import type { ElectionHistory, Entry } from '../../model/types.ts';
 
 /** A period without a leader. */

@@ -1,6 +1,6 @@
-import type { RunEvents } from '../../../../narration/runEvents.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Address } from '../../../../simulation/kernel/values.ts';
+import type { RunEvents } from '#engine/narration/runEvents.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address } from '#engine/simulation/kernel/values.ts';
 import { LOCK_SERVICE } from '../../model/protocol/addresses.ts';
 import type { ElectionHistory, Entry, LeaderElection } from '../../model/types.ts';
 

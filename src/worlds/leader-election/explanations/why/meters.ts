@@ -1,10 +1,10 @@
-import { joinSentences } from '../../../../narration/lostContact.ts';
-import { findObstacle } from '../../../../narration/obstacles.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import type { Reason, Reasons } from '../../../../narration/why.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { explainIgnoredRepeat } from '../../../shared/explanations/noDuplicates.ts';
+import { joinSentences } from '#engine/narration/lostContact.ts';
+import { findObstacle } from '#engine/narration/obstacles.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import type { Reason, Reasons } from '#engine/narration/why.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { explainIgnoredRepeat } from '../../../common/explanations/noDuplicates.ts';
 import { type LeaderElectionTotals, leaderElectionTotals } from '../../model/metrics/totals.ts';
 import { LOCK_SERVICE, STORAGE } from '../../model/protocol/addresses.ts';
 import type { ElectionHistory, LeaderElection } from '../../model/types.ts';

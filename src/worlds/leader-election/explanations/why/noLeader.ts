@@ -1,13 +1,13 @@
-import { formatMs } from '../../../../format/duration.ts';
-import { findBlockingFault, findProcessFault } from '../../../../narration/activeFaults.ts';
-import { describeImpediments, explainTotalLoss, joinSentences } from '../../../../narration/lostContact.ts';
-import { findNetworkObstacle, findProcessObstacle } from '../../../../narration/obstacles.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import type { PartialReason, Reason } from '../../../../narration/why.ts';
-import { formatProcesses, timeLink } from '../../../../narration/wording.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Micros } from '../../../../simulation/kernel/values.ts';
-import { capitalize } from '../../../../utils/text.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { findBlockingFault, findProcessFault } from '#engine/narration/activeFaults.ts';
+import { describeImpediments, explainTotalLoss, joinSentences } from '#engine/narration/lostContact.ts';
+import { findNetworkObstacle, findProcessObstacle } from '#engine/narration/obstacles.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import type { PartialReason, Reason } from '#engine/narration/why.ts';
+import { formatProcesses, timeLink } from '#engine/narration/wording.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/values.ts';
 import { getCoordinators, LOCK_SERVICE } from '../../model/protocol/addresses.ts';
 import type { ElectionHistory, Entry, LeaderElection } from '../../model/types.ts';
 import {

@@ -1,6 +1,6 @@
-import { formatExactMs, formatMs } from '../../../../format/duration.ts';
-import { getEntryIdAt, getParametersAt } from '../../../../narration/activeFaults.ts';
-import { explainSkew, findImpediments, findSlowDisk } from '../../../../narration/impediments.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { getEntryIdAt, getParametersAt } from '#engine/narration/activeFaults.ts';
+import { explainSkew, findImpediments, findSlowDisk } from '#engine/narration/impediments.ts';
 import {
   describeImpediments,
   explainLostContact,
@@ -8,11 +8,11 @@ import {
   joinSentences,
   type Period,
   unknownCause,
-} from '../../../../narration/lostContact.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import type { Reason } from '../../../../narration/why.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import type { Address } from '../../../../simulation/kernel/values.ts';
+} from '#engine/narration/lostContact.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import type { Reason } from '#engine/narration/why.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import type { Address } from '#engine/simulation/kernel/values.ts';
 import { LOCK_SERVICE } from '../../model/protocol/addresses.ts';
 import { getLeaseTiming, getRoundTripMs, isJudgedByService } from '../../model/protocol/timing.ts';
 import type { StrategyId } from '../../model/protocol/types.ts';

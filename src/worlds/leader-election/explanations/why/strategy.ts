@@ -1,6 +1,6 @@
-import { formatExactMs } from '../../../../format/duration.ts';
-import { getClock } from '../../../../narration/activeFaults.ts';
-import type { Address } from '../../../../simulation/kernel/values.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import { getClock } from '#engine/narration/activeFaults.ts';
+import type { Address } from '#engine/simulation/kernel/values.ts';
 import { hasLockService } from '../../model/protocol/addresses.ts';
 import type { ElectionHistory } from '../../model/types.ts';
 

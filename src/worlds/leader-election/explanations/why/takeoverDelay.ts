@@ -1,11 +1,12 @@
-import { formatExactMs, formatMs } from '../../../../format/duration.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { capitalize } from '#common/utils/text.ts';
 import {
   findBlockingFault,
   findFault,
   findProcessFault,
   getEntryIdAt,
   getParametersAt,
-} from '../../../../narration/activeFaults.ts';
+} from '#engine/narration/activeFaults.ts';
 import {
   explainSkew,
   findOutages,
@@ -13,13 +14,12 @@ import {
   findSkew,
   type Impediment,
   type Period,
-} from '../../../../narration/impediments.ts';
-import { describeImpediments, getPeriodMs, joinSentences, unknownCause } from '../../../../narration/lostContact.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import { formatProcesses, timeLink } from '../../../../narration/wording.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/values.ts';
-import { capitalize } from '../../../../utils/text.ts';
+} from '#engine/narration/impediments.ts';
+import { describeImpediments, getPeriodMs, joinSentences, unknownCause } from '#engine/narration/lostContact.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import { formatProcesses, timeLink } from '#engine/narration/wording.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/values.ts';
 import type { Params } from '../../model/parameters.ts';
 import { getCoordinators, LOCK_SERVICE } from '../../model/protocol/addresses.ts';
 import { getLeaseTiming, getMaxRetryMs, getRoundTripMs, isJudgedByService } from '../../model/protocol/timing.ts';

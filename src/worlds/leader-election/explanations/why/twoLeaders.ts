@@ -1,7 +1,8 @@
-import { formatMs } from '../../../../format/duration.ts';
-import { findProcessFault, getEntryIdAt, getParametersAt } from '../../../../narration/activeFaults.ts';
-import { decidedBy } from '../../../../narration/decidingSettings.ts';
-import { explainSkew, findSkew } from '../../../../narration/impediments.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { findProcessFault, getEntryIdAt, getParametersAt } from '#engine/narration/activeFaults.ts';
+import { decidedBy } from '#engine/narration/decidingSettings.ts';
+import { explainSkew, findSkew } from '#engine/narration/impediments.ts';
 import {
   explainLostMessages,
   explainSlowMessage,
@@ -10,13 +11,12 @@ import {
   getPeriodMs,
   joinSentences,
   unknownCause,
-} from '../../../../narration/lostContact.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import { findRecovery } from '../../../../narration/timelineQueries.ts';
-import type { Reason } from '../../../../narration/why.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import type { Address } from '../../../../simulation/kernel/values.ts';
-import { capitalize } from '../../../../utils/text.ts';
+} from '#engine/narration/lostContact.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import { findRecovery } from '#engine/narration/timelineQueries.ts';
+import type { Reason } from '#engine/narration/why.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import type { Address } from '#engine/simulation/kernel/values.ts';
 import { getNumber } from '../../model/protocol/addresses.ts';
 import { MAY_STILL_ACT } from '../../model/protocol/rules.ts';
 import { getLeaseTiming } from '../../model/protocol/timing.ts';

@@ -7,12 +7,12 @@ import {
   inState,
   type Wait,
   waitsFor,
-} from '../../../../narration/waits.ts';
-import { getProcess, getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { findRaisedLoss } from '../../../shared/explanations/jobImpediments.ts';
-import { findCallWait, findUploadWait, toUnfinishedJobs } from '../../../shared/explanations/jobWaits.ts';
-import { BROKER, RESULT_STORE } from '../../../shared/model/addresses.ts';
+} from '#engine/narration/waits.ts';
+import { getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { findRaisedLoss } from '../../../common/explanations/jobImpediments.ts';
+import { findCallWait, findUploadWait, toUnfinishedJobs } from '../../../common/explanations/jobWaits.ts';
+import { BROKER, RESULT_STORE } from '../../../common/model/addresses.ts';
 import { type LeaderElectionTotals, leaderElectionTotals } from '../../model/metrics/totals.ts';
 import { STORAGE } from '../../model/protocol/addresses.ts';
 import type { ElectionHistory } from '../../model/types.ts';

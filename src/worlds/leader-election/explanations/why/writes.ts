@@ -1,8 +1,8 @@
-import { getParametersAt } from '../../../../narration/activeFaults.ts';
-import { decidedBy } from '../../../../narration/decidingSettings.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import type { Reason } from '../../../../narration/why.ts';
-import { timeLink } from '../../../../narration/wording.ts';
+import { getParametersAt } from '#engine/narration/activeFaults.ts';
+import { decidedBy } from '#engine/narration/decidingSettings.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import type { Reason } from '#engine/narration/why.ts';
+import { timeLink } from '#engine/narration/wording.ts';
 import { STORAGE } from '../../model/protocol/addresses.ts';
 import { ACCEPT } from '../../model/protocol/rules.ts';
 import type { ElectionHistory, Entry, LeaderElection } from '../../model/types.ts';

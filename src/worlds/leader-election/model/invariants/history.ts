@@ -1,4 +1,4 @@
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import type { ActingLeader } from '../protocol/actingLeaders.ts';
 import { type Fence, NO_FENCE } from '../protocol/fence.ts';
 import type { Entry } from '../types.ts';

@@ -1,6 +1,6 @@
-import type { Checker } from '../../../../simulation/invariants/checker.ts';
-import { capitalize } from '../../../../utils/text.ts';
-import { eachJobTakesEffectOnce } from '../../../shared/model/eachJobTakesEffectOnce.ts';
+import { capitalize } from '#common/utils/text.ts';
+import type { Checker } from '#engine/simulation/invariants/checker.ts';
+import { eachJobTakesEffectOnce } from '../../../common/model/eachJobTakesEffectOnce.ts';
 import { ACTING_KINDS, isCoordinator, updateActingLeaders } from '../protocol/actingLeaders.ts';
 import { LOCK_SERVICE, STORAGE } from '../protocol/addresses.ts';
 import { type JobTracker, jobTrackerFold } from '../protocol/jobTracker.ts';

@@ -1,7 +1,7 @@
-import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { capitalize } from '../../../../utils/text.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { ActingLeader } from '../protocol/actingLeaders.ts';
 import { hasLockService, LOCK_SERVICE } from '../protocol/addresses.ts';
 import { isJudgedByService } from '../protocol/timing.ts';

@@ -1,9 +1,9 @@
-import { formatExactMs } from '../../../../format/duration.ts';
-import type { Checker, Verdict, VerdictContext } from '../../../../simulation/invariants/checker.ts';
-import { findBlockingRule } from '../../../../simulation/kernel/network.ts';
-import { TRUE_RATE_PPM } from '../../../../simulation/kernel/processClock.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import type { Checker, Verdict, VerdictContext } from '#engine/simulation/invariants/checker.ts';
+import { findBlockingRule } from '#engine/simulation/kernel/network.ts';
+import { TRUE_RATE_PPM } from '#engine/simulation/kernel/processClock.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import { ACTING_KINDS, type ActingLeader, isCoordinator, updateActingLeaders } from '../protocol/actingLeaders.ts';
 import { getCoordinators, hasLockService, LOCK_SERVICE } from '../protocol/addresses.ts';
 import type { Entry, Kind, LeaderElection, View } from '../types.ts';

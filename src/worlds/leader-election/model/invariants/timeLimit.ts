@@ -1,4 +1,4 @@
-import { maxPlausibleStreak } from '../../../../simulation/invariants/probability.ts';
+import { maxPlausibleStreak } from '#engine/simulation/invariants/probability.ts';
 import type { Params } from '../parameters.ts';
 import { hasLockService } from '../protocol/addresses.ts';
 import { getMaxSilenceMs } from '../protocol/detector.ts';

@@ -1,5 +1,5 @@
-import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
 import { STORAGE } from '../protocol/addresses.ts';
 import { isStale, passFence } from '../protocol/fence.ts';
 import type { LedgerLine } from '../protocol/types.ts';

@@ -1,10 +1,5 @@
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
-import {
-  addDuration,
-  type Durations,
-  emptyDurations,
-  slideWindow,
-} from '../../../../simulation/metrics/slidingWindow.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import { addDuration, type Durations, emptyDurations, slideWindow } from '#engine/simulation/metrics/slidingWindow.ts';
 import type { ActingLeader } from '../protocol/actingLeaders.ts';
 import type { Entry, Kind } from '../types.ts';
 

@@ -1,8 +1,8 @@
-import { parseAddress } from '../../../../simulation/kernel/addresses.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
-import type { Metric, MetricIdOf } from '../../../../simulation/metrics/metric.ts';
-import { findWindowStart } from '../../../../simulation/metrics/slidingWindow.ts';
-import { count, duration, durationStats, rareCount } from '../../../../simulation/metrics/values.ts';
+import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { Metric, MetricIdOf } from '#engine/simulation/metrics/metric.ts';
+import { findWindowStart } from '#engine/simulation/metrics/slidingWindow.ts';
+import { count, duration, durationStats, rareCount } from '#engine/simulation/metrics/values.ts';
 import type { LeaderElection } from '../types.ts';
 import { getLeaderElectionJobPlaces } from './jobPlaces.ts';
 import { getCurrentPeriodMicros, type LeadershipStats, type PeriodStats } from './leadership.ts';

@@ -1,13 +1,13 @@
-import { getDataOrDisk, getProcess } from '../../../../simulation/kernel/processLookup.ts';
+import { getDataOrDisk, getProcess } from '#engine/simulation/kernel/processLookup.ts';
 import {
   assignJobLocations,
   type JobLocation,
   type ListedJob,
   lostJobs,
   MAX_LISTED_JOBS,
-} from '../../../../simulation/metrics/jobLocations.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
-import { doneJobs, hasResult } from '../../../shared/model/doneJobs.ts';
+} from '#engine/simulation/metrics/jobLocations.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
+import { doneJobs, hasResult } from '../../../common/model/doneJobs.ts';
 import { STORAGE } from '../protocol/addresses.ts';
 import type { View } from '../types.ts';
 import type { LeaderElectionTotals } from './totals.ts';

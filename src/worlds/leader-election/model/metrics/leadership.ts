@@ -1,6 +1,6 @@
-import { findBlockingRule } from '../../../../simulation/kernel/network.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+import { findBlockingRule } from '#engine/simulation/kernel/network.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
 import { type ActingLeader, updateActingLeaders } from '../protocol/actingLeaders.ts';
 import { STORAGE } from '../protocol/addresses.ts';
 import type { Entry, Kind, View } from '../types.ts';

@@ -1,7 +1,7 @@
-import { parseAddress } from '../../../../simulation/kernel/addresses.ts';
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
-import type { Band, Metric } from '../../../../simulation/metrics/metric.ts';
+import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import type { Band, Metric } from '#engine/simulation/metrics/metric.ts';
 import {
   ACTING_KINDS,
   type ActingLeader,

@@ -1,4 +1,4 @@
-import { defineCounters } from '../../../../simulation/metrics/counters.ts';
+import { defineCounters } from '#engine/simulation/metrics/counters.ts';
 import type { ElectionMessage } from '../protocol/messages.ts';
 import type { Entry, LeaderElection } from '../types.ts';
 

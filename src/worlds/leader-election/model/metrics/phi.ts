@@ -1,6 +1,6 @@
-import { readElapsed } from '../../../../simulation/kernel/processClock.ts';
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address, Clock, Micros } from '../../../../simulation/kernel/types.ts';
+import { readElapsed } from '#engine/simulation/kernel/processClock.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address, Clock, Micros } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../parameters.ts';
 import { ACTING_KINDS, isCoordinator } from '../protocol/actingLeaders.ts';
 import { getPhi } from '../protocol/detector.ts';

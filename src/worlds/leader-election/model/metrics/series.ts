@@ -1,5 +1,5 @@
-import { compareAddresses, formatAddress } from '../../../../simulation/kernel/addresses.ts';
-import { type Chart, createSeriesSelector, optionalMicrosToMs } from '../../../../simulation/metrics/series.ts';
+import { compareAddresses, formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import { type Chart, createSeriesSelector, optionalMicrosToMs } from '#engine/simulation/metrics/series.ts';
 import { BUCKET_MICROS, type Bucket } from './totals.ts';
 
 const CHARTS: readonly Chart<Bucket>[] = [

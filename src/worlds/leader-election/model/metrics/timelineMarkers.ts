@@ -3,8 +3,8 @@ import {
   EMPTY_LEADERSHIP_TIMELINE,
   type LeadershipTimeline,
   type MomentKind,
-} from '../../../../simulation/metrics/leadershipTimeline.ts';
-import type { Metric } from '../../../../simulation/metrics/metric.ts';
+} from '#engine/simulation/metrics/leadershipTimeline.ts';
+import type { Metric } from '#engine/simulation/metrics/metric.ts';
 import type { Kind, LeaderElection } from '../types.ts';
 
 const MARKER_KINDS = new Map<Kind, MomentKind>([

@@ -1,7 +1,7 @@
-import { type ChunkedVector, emptyVector } from '../../../../simulation/kernel/chunkedVector.ts';
-import type { Address, Fold, Micros } from '../../../../simulation/kernel/types.ts';
-import { defineCounters } from '../../../../simulation/metrics/counters.ts';
-import { slideWindow } from '../../../../simulation/metrics/slidingWindow.ts';
+import { type ChunkedVector, emptyVector } from '#engine/simulation/kernel/chunkedVector.ts';
+import type { Address, Fold, Micros } from '#engine/simulation/kernel/types.ts';
+import { defineCounters } from '#engine/simulation/metrics/counters.ts';
+import { slideWindow } from '#engine/simulation/metrics/slidingWindow.ts';
 import type { Params } from '../parameters.ts';
 import { ACTING_KINDS } from '../protocol/actingLeaders.ts';
 import type { Entry, Kind, LeaderElection, View } from '../types.ts';

@@ -1,14 +1,9 @@
-import { emptyDeque, type PersistentDeque } from '../../../../simulation/kernel/persistentDeque.ts';
-import { getDataOrDisk, getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
-import {
-  addDuration,
-  type Durations,
-  emptyDurations,
-  slideWindow,
-} from '../../../../simulation/metrics/slidingWindow.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+import { emptyDeque, type PersistentDeque } from '#engine/simulation/kernel/persistentDeque.ts';
+import { getDataOrDisk, getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { addDuration, type Durations, emptyDurations, slideWindow } from '#engine/simulation/metrics/slidingWindow.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
 import type { Params } from '../parameters.ts';
 import { JOB_KINDS, type JobTracker, jobTrackerFold } from '../protocol/jobTracker.ts';
 import type { Entry, Kind, View } from '../types.ts';

@@ -1,5 +1,5 @@
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address, Micros, ProcessOf } from '../../../../simulation/kernel/types.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address, Micros, ProcessOf } from '#engine/simulation/kernel/types.ts';
 import type { Entry, Kind, LeaderElection, View } from '../types.ts';
 import type { Token } from './messages.ts';
 import type { Coordinator } from './types.ts';

@@ -1,6 +1,6 @@
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { BaseEvent, EventOf, ResultOf } from '../../../../simulation/machines/typedMachine.ts';
-import { RESULT_STORE } from '../../../shared/model/addresses.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { BaseEvent, EventOf, ResultOf } from '#engine/simulation/machines/typedMachine.ts';
+import { RESULT_STORE } from '../../../common/model/addresses.ts';
 import { STORAGE } from './addresses.ts';
 import { appendBounded } from './boundedList.ts';
 import { effectsFor } from './effects.ts';

@@ -1,4 +1,4 @@
-import type { EventOf } from '../../../../simulation/machines/typedMachine.ts';
+import type { EventOf } from '#engine/simulation/machines/typedMachine.ts';
 import { cancelTimer, type Event, NEW_COORDINATOR, note, type Result } from './coordinator.ts';
 import type { CoordinatorSpec } from './specs.ts';
 import type { Coordinator, EndOfLeadership } from './types.ts';

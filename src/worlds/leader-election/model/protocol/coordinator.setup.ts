@@ -1,7 +1,7 @@
 import { type AnyStateMachine, setup } from 'xstate';
-import type { Json } from '../../../../simulation/kernel/types.ts';
-import { type MachineProcess, machineProcess } from '../../../../simulation/machines/machineProcess.ts';
-import { type ConfigOf, typedMachine } from '../../../../simulation/machines/typedMachine.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import { type MachineProcess, machineProcess } from '#engine/simulation/machines/machineProcess.ts';
+import { type ConfigOf, typedMachine } from '#engine/simulation/machines/typedMachine.ts';
 import * as roles from './coordinator.actions.ts';
 import * as heartbeats from './heartbeats.actions.ts';
 import { expireRequest, mustStepDown, mustStepDownLate } from './requests.ts';

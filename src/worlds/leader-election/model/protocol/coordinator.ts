@@ -1,5 +1,5 @@
-import type { Env as KernelEnv } from '../../../../simulation/kernel/types.ts';
-import type { BaseEvent, EffectOf, ResultOf } from '../../../../simulation/machines/typedMachine.ts';
+import type { Env as KernelEnv } from '#engine/simulation/kernel/types.ts';
+import type { BaseEvent, EffectOf, ResultOf } from '#engine/simulation/machines/typedMachine.ts';
 import type { Params } from '../parameters.ts';
 import { NEW_DETECTOR } from './detector.ts';
 import { effectsFor } from './effects.ts';

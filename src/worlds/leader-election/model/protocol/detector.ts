@@ -1,6 +1,6 @@
-import { microsToMs, msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Address, Env, Micros } from '../../../../simulation/kernel/types.ts';
-import { sum, sumBy } from '../../../../utils/math.ts';
+import { sum, sumBy } from '#common/utils/math.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address, Env, Micros } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../parameters.ts';
 import { appendBounded } from './boundedList.ts';
 import { phiAt, silenceFor } from './phi.ts';

@@ -1,6 +1,6 @@
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import type { EffectOf, MachineSpec } from '../../../../simulation/machines/typedMachine.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import type { EffectOf, MachineSpec } from '#engine/simulation/machines/typedMachine.ts';
 
 /** Effect constructors that accept only one machine's messages, facts and timers. */
 export function effectsFor<S extends MachineSpec>() {

@@ -1,5 +1,5 @@
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import type { JobFact } from '../../../shared/model/world.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import type { JobFact } from '../../../common/model/world.ts';
 import type { Token } from './messages.ts';
 import type { EndOfLeadership, ExpiryJudge } from './types.ts';
 

@@ -1,5 +1,5 @@
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
-import type { EventOf } from '../../../../simulation/machines/typedMachine.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import type { EventOf } from '#engine/simulation/machines/typedMachine.ts';
 import { getPeers } from './addresses.ts';
 import {
   cancelTimer,

@@ -1,4 +1,4 @@
-import type { EffectOf, EventOf, ResultOf } from '../../../../simulation/machines/typedMachine.ts';
+import type { EffectOf, EventOf, ResultOf } from '#engine/simulation/machines/typedMachine.ts';
 import type { Params } from '../parameters.ts';
 import { getCoordinators } from './addresses.ts';
 import { appendBounded } from './boundedList.ts';

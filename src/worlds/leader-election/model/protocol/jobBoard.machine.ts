@@ -1,6 +1,6 @@
 import { setup } from 'xstate';
-import { machineProcess } from '../../../../simulation/machines/machineProcess.ts';
-import { type ConfigOf, typedMachine } from '../../../../simulation/machines/typedMachine.ts';
+import { machineProcess } from '#engine/simulation/machines/machineProcess.ts';
+import { type ConfigOf, typedMachine } from '#engine/simulation/machines/typedMachine.ts';
 import * as actions from './jobBoard.actions.ts';
 import type { JobBoardSpec } from './specs.ts';
 import type { JobBoard } from './types.ts';

@@ -1,4 +1,4 @@
-import { createFixedProducer } from '../../../shared/model/fixedProducer.ts';
+import { createFixedProducer } from '../../../common/model/fixedProducer.ts';
 import type { Params } from '../parameters.ts';
 
 export const SUBMIT_ATTEMPTS = 20;

@@ -1,10 +1,10 @@
-import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
-import { type ChunkedVector, emptyVector } from '../../../../simulation/kernel/chunkedVector.ts';
-import { emptyMap, type PersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import type { Fold, Micros } from '../../../../simulation/kernel/types.ts';
-import { BROKER, RESULT_STORE } from '../../../shared/model/addresses.ts';
-import type { ResultStoreData } from '../../../shared/model/resultStore.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import { type ChunkedVector, emptyVector } from '#engine/simulation/kernel/chunkedVector.ts';
+import { emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Fold, Micros } from '#engine/simulation/kernel/types.ts';
+import { BROKER, RESULT_STORE } from '../../../common/model/addresses.ts';
+import type { ResultStoreData } from '../../../common/model/resultStore.ts';
 import type { Entry, Kind, LeaderElection, View } from '../types.ts';
 import { STORAGE } from './addresses.ts';
 import type { ElectionMessage } from './messages.ts';

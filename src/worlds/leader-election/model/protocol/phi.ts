@@ -1,4 +1,4 @@
-import { exp, log } from '../../../../simulation/kernel/mathematics.ts';
+import { exp, log } from '#engine/simulation/kernel/mathematics.ts';
 
 /*
  * φ(t) = −log₁₀ P(the next heartbeat comes later than t), the intervals being normally distributed (Hayashibara et al.

@@ -1,5 +1,5 @@
-import { microsToMs, msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { EventOf } from '../../../../simulation/machines/typedMachine.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { EventOf } from '#engine/simulation/machines/typedMachine.ts';
 import { LOCK_SERVICE } from './addresses.ts';
 import { cancelTimer, type Effect, type Env, type Event, type Result, send, startTimer } from './coordinator.ts';
 import type { LeaseGrant, LockRequest, RequestId } from './messages.ts';

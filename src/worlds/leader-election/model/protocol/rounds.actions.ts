@@ -1,7 +1,7 @@
-import { createAddress } from '../../../../simulation/kernel/addresses.ts';
-import { MICROS_PER_MS, microsToMs, msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { EventOf } from '../../../../simulation/machines/typedMachine.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import { MICROS_PER_MS, microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { EventOf } from '#engine/simulation/machines/typedMachine.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
 import { hasLockService, STORAGE } from './addresses.ts';
 import { appendBounded } from './boundedList.ts';
 import {

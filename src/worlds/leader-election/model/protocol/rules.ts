@@ -1,4 +1,4 @@
-import { booleanRuleHook } from '../../../../simulation/machines/ruleHook.ts';
+import { booleanRuleHook } from '#engine/simulation/machines/ruleHook.ts';
 
 /*
  * The decisions that a learner's rule can take over in this world. A `…Question` type holds the arguments of the

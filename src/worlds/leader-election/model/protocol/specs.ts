@@ -1,4 +1,4 @@
-import type { StoreReply, StoreRequest, SubmitReply, SubmitRequest } from '../../../shared/model/messages.ts';
+import type { StoreReply, StoreRequest, SubmitReply, SubmitRequest } from '../../../common/model/messages.ts';
 import type { Params } from '../parameters.ts';
 import type { CoordinatorFact, JobBoardFact, LockServiceFact, StorageFact, WorkerFact } from './facts.ts';
 import type * as messages from './messages.ts';

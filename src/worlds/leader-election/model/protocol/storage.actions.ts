@@ -1,8 +1,8 @@
-import { createAddress } from '../../../../simulation/kernel/addresses.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { askLearnerRule } from '../../../../simulation/machines/ruleHook.ts';
-import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../../simulation/machines/typedMachine.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { askLearnerRule } from '#engine/simulation/machines/ruleHook.ts';
+import type { BaseEvent, EffectOf, EventOf, ResultOf } from '#engine/simulation/machines/typedMachine.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
 import type { Params } from '../parameters.ts';
 import { getNumber } from './addresses.ts';
 import { appendBounded } from './boundedList.ts';

@@ -1,4 +1,4 @@
-import type { Env } from '../../../../simulation/kernel/types.ts';
+import type { Env } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../parameters.ts';
 
 /** Durations in milliseconds on which the lock service and the coordinators have to agree. */

@@ -1,8 +1,8 @@
-import { formatMs } from '../../../../format/duration.ts';
-import { areConnected } from '../../../../simulation/kernel/network.ts';
-import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import { microsToMs } from '../../../../simulation/kernel/time.ts';
-import { type Dare, type DareMoment, isInStage, typedConditions } from '../../../shared/picture/dare.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { areConnected } from '#engine/simulation/kernel/network.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import { type Dare, type DareMoment, isInStage, typedConditions } from '../../../common/picture/dare.ts';
 import type { LeaderElectionMetricId } from '../../model/metrics/index.ts';
 import { findCutOff } from '../../model/metrics/leadership.ts';
 import type { LeaderElection } from '../../model/types.ts';

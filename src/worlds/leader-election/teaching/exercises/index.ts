@@ -1,4 +1,4 @@
-import type { Exercise } from '../../../shared/exercises/exercise.ts';
+import type { Exercise } from '../../../common/exercises/exercise.ts';
 import type { LeaderElection } from '../../model/types.ts';
 import { accept } from './accept/index.ts';
 import { mayStillAct } from './mayStillAct/index.ts';

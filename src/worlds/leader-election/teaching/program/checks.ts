@@ -1,12 +1,12 @@
-import { formatRunningSeconds } from '../../../../format/clock.ts';
-import { formatProcesses } from '../../../../narration/wording.ts';
-import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
-import { MICROS_PER_SECOND } from '../../../../simulation/kernel/time.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
-import { formatList } from '../../../../utils/text.ts';
-import { describeFailedShare, describeWholeWait } from '../../../shared/programs/extent.ts';
-import { listEntries } from '../../../shared/programs/levelHelpers.ts';
-import type { Check, Harm } from '../../../shared/programs/program.ts';
+import { formatRunningSeconds } from '#common/format/clock.ts';
+import { formatList } from '#common/utils/text.ts';
+import { formatProcesses } from '#engine/narration/wording.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import { MICROS_PER_SECOND } from '#engine/simulation/kernel/time.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import { describeFailedShare, describeWholeWait } from '../../../common/programs/extent.ts';
+import { listEntries } from '../../../common/programs/levelHelpers.ts';
+import type { Check, Harm } from '../../../common/programs/program.ts';
 import { getCoordinators, LOCK_SERVICE, STORAGE } from '../../model/protocol/addresses.ts';
 import type { Entry, LeaderElection } from '../../model/types.ts';
 import {

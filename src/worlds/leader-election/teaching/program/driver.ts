@@ -1,10 +1,10 @@
-import { createAddress } from '../../../../simulation/kernel/addresses.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
-import { programProcess, readDuration, type Turn } from '../../../../simulation/programs/programProcess.ts';
-import { type PendingCall, ProgramError } from '../../../../simulation/programs/protocol.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
-import { readField, readKnown, update } from '../../../shared/programs/programCalls.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { programProcess, readDuration, type Turn } from '#engine/simulation/programs/programProcess.ts';
+import { type PendingCall, ProgramError } from '#engine/simulation/programs/protocol.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
+import { readField, readKnown, update } from '../../../common/programs/programCalls.ts';
 import type { Params } from '../../model/parameters.ts';
 import { LOCK_SERVICE, STORAGE } from '../../model/protocol/addresses.ts';
 import { NEW_COORDINATOR, note, send } from '../../model/protocol/coordinator.ts';

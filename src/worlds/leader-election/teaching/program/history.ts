@@ -1,12 +1,12 @@
-import { formatDuration } from '../../../../format/duration.ts';
-import type { RecordedRun } from '../../../../narration/runHistory.ts';
-import { createFaultTimeline, getActiveFaults } from '../../../../narration/timelineQueries.ts';
-import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
-import type { Address, Micros, TraceEntry } from '../../../../simulation/kernel/types.ts';
-import type { PendingCall, ProgramFact } from '../../../../simulation/programs/protocol.ts';
-import { capitalize } from '../../../../utils/text.ts';
-import { listEntries } from '../../../shared/programs/levelHelpers.ts';
-import type { Harm } from '../../../shared/programs/program.ts';
+import { formatDuration } from '#common/format/duration.ts';
+import { capitalize } from '#common/utils/text.ts';
+import type { RecordedRun } from '#engine/narration/runHistory.ts';
+import { createFaultTimeline, getActiveFaults } from '#engine/narration/timelineQueries.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Address, Micros, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { PendingCall, ProgramFact } from '#engine/simulation/programs/protocol.ts';
+import { listEntries } from '../../../common/programs/levelHelpers.ts';
+import type { Harm } from '../../../common/programs/program.ts';
 import { LOCK_SERVICE } from '../../model/protocol/addresses.ts';
 import type { Entry, LeaderElection } from '../../model/types.ts';
 

@@ -1,8 +1,8 @@
-import type { ParamOverrides } from '../../../../simulation/kernel/types.ts';
-import type { ScenarioEntry } from '../../../../simulation/scenarios/types.ts';
-import { createFreePlay } from '../../../shared/programs/freePlay.ts';
-import { around } from '../../../shared/programs/levelHelpers.ts';
-import type { Level } from '../../../shared/programs/program.ts';
+import type { ParamOverrides } from '#engine/simulation/kernel/types.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { createFreePlay } from '../../../common/programs/freePlay.ts';
+import { around } from '../../../common/programs/levelHelpers.ts';
+import type { Level } from '../../../common/programs/program.ts';
 import { LOCK_SERVICE } from '../../model/protocol/addresses.ts';
 import type { LeaderElection } from '../../model/types.ts';
 import { assignedOnce, assignedWithin } from './checks.ts';

@@ -1,6 +1,6 @@
-import { formatCounted } from '../../../../format/format.ts';
-import { listEntries } from '../../../shared/programs/levelHelpers.ts';
-import { formatRepeatedJobs } from '../../../shared/programs/repeatedJobs.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { listEntries } from '../../../common/programs/levelHelpers.ts';
+import { formatRepeatedJobs } from '../../../common/programs/repeatedJobs.ts';
 import type { Run } from './history.ts';
 
 /** Says whether jobs are assigned twice or not at all, and whether a fencing token stops an old leader. */

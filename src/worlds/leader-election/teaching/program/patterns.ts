@@ -1,11 +1,11 @@
-import { getPageAddress } from '../../../../failures/pageId.ts';
-import { formatDuration } from '../../../../format/duration.ts';
-import { formatCounted } from '../../../../format/format.ts';
-import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { listExits } from '../../../shared/programs/exits.ts';
-import { listEntries } from '../../../shared/programs/levelHelpers.ts';
-import type { Pattern } from '../../../shared/programs/program.ts';
+import { formatDuration } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { getPageAddress } from '#engine/failures/pageId.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { listExits } from '../../../common/programs/exits.ts';
+import { listEntries } from '../../../common/programs/levelHelpers.ts';
+import type { Pattern } from '../../../common/programs/program.ts';
 import { formatCoordinator, type Run } from './history.ts';
 
 /* What a passing run was measured to do. A fault can miss, and the learner can add others, so no entry is taken for granted. */

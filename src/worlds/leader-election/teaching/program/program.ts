@@ -1,7 +1,7 @@
-import { getProcess, getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import { getPendingCalls } from '../../../../simulation/programs/protocol.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
-import type { Program } from '../../../shared/programs/program.ts';
+import { getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import { getPendingCalls } from '#engine/simulation/programs/protocol.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
+import type { Program } from '../../../common/programs/program.ts';
 import { STORAGE } from '../../model/protocol/addresses.ts';
 import type { LeaderElection, View } from '../../model/types.ts';
 import { coordinatorDriver } from './driver.ts';

@@ -1,6 +1,6 @@
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
-import type { PendingCall } from '../../../../simulation/programs/protocol.ts';
-import type { Check } from '../../../shared/programs/program.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import type { PendingCall } from '#engine/simulation/programs/protocol.ts';
+import type { Check } from '../../../common/programs/program.ts';
 import { getCoordinators } from '../../model/protocol/addresses.ts';
 import type { LeaderElection } from '../../model/types.ts';
 import { formatCoordinator, listProgramFacts, type Run } from './history.ts';

@@ -1,5 +1,5 @@
-import { type Answers, edit } from '../../../shared/programs/edits.ts';
-import type { Level } from '../../../shared/programs/program.ts';
+import { type Answers, edit } from '../../../common/programs/edits.ts';
+import type { Level } from '../../../common/programs/program.ts';
 
 /* Each level's solution and its wrong edits are small changes to the solution before it. */
 

@@ -1,4 +1,4 @@
-import type { Step } from '../../../../curriculum/step.ts';
+import type { Step } from '#engine/curriculum/step.ts';
 import type { LeaderElectionPresetId } from '../../library/index.ts';
 import { keepOneLeader } from '../choices.ts';
 import { assignJobsTwice } from '../goals.ts';

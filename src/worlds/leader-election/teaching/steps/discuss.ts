@@ -1,4 +1,4 @@
-import type { Step } from '../../../../curriculum/step.ts';
+import type { Step } from '#engine/curriculum/step.ts';
 import type { LeaderElectionPresetId } from '../../library/index.ts';
 import { kubernetesDetails } from './products.ts';
 import { threeLockServices } from './questions.ts';

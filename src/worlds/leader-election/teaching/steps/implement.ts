@@ -1,5 +1,5 @@
-import { PAIRING_NOTES } from '../../../../curriculum/facilitating.ts';
-import type { Detour, Step } from '../../../../curriculum/step.ts';
+import { PAIRING_NOTES } from '#engine/curriculum/facilitating.ts';
+import type { Detour, Step } from '#engine/curriculum/step.ts';
 import type { LeaderElectionPresetId } from '../../library/index.ts';
 
 const leaseRule: Step<LeaderElectionPresetId> = {

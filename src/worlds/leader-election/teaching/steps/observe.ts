@@ -1,4 +1,4 @@
-import type { RunStep, Step } from '../../../../curriculum/step.ts';
+import type { RunStep, Step } from '#engine/curriculum/step.ts';
 import type { LeaderElectionPresetId } from '../../library/index.ts';
 import { tolerateASlowClock } from '../choices.ts';
 import { tuneTheTimeout } from '../goals.ts';

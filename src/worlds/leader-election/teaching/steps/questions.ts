@@ -1,4 +1,4 @@
-import type { AskStep } from '../../../../curriculum/step.ts';
+import type { AskStep } from '#engine/curriculum/step.ts';
 import type { LeaderElectionPresetId } from '../../library/index.ts';
 
 /* The discussion questions that optional steps ask. */

@@ -1,4 +1,4 @@
-import type { Detour, RunStep, Step } from '../../../../curriculum/step.ts';
+import type { Detour, RunStep, Step } from '#engine/curriculum/step.ts';
 import type { LeaderElectionPresetId } from '../../library/index.ts';
 import { refuseStaleWrites } from '../choices.ts';
 import { landAStaleWrite } from '../goals.ts';

@@ -1,6 +1,8 @@
-import { formatMs } from '../../../../format/duration.ts';
-import { formatCounted } from '../../../../format/format.ts';
-import { agree } from '../../../../narration/captionContext.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { agree } from '#engine/narration/captionContext.ts';
 import {
   type CaptionRule,
   type CaptionSentence,
@@ -8,15 +10,13 @@ import {
   isMilestone,
   Priority,
   unchanged,
-} from '../../../../narration/captionRule.ts';
-import { createFaultRules } from '../../../../narration/faultCaptions.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { formatJobs, formatOrdinal } from '../../../../narration/wording.ts';
-import { createAddress, parseAddress } from '../../../../simulation/kernel/addresses.ts';
-import { getProcess, getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { sumBy } from '../../../../utils/math.ts';
-import { capitalize } from '../../../../utils/text.ts';
+} from '#engine/narration/captionRule.ts';
+import { createFaultRules } from '#engine/narration/faultCaptions.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { formatJobs, formatOrdinal } from '#engine/narration/wording.ts';
+import { createAddress, parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import { getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { hasConnections, hasNodes } from '../../model/parameters.ts';
 import { CLIENTS, DISPATCHER, getCopyId } from '../../model/protocol/index.ts';
 import { toCopyId } from '../../model/protocol/job.ts';

@@ -1,6 +1,6 @@
-import type { CaptionContext } from '../../../../narration/captionContext.ts';
-import { getProcess, getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import type { CaptionContext } from '#engine/narration/captionContext.ts';
+import { getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { DISPATCHER } from '../../model/protocol/index.ts';
 import type { Distribution } from '../../model/types.ts';
 

@@ -1,17 +1,17 @@
-import { formatMs } from '../../../../format/duration.ts';
-import { formatCounted } from '../../../../format/format.ts';
-import { agree, getAddresses } from '../../../../narration/captionContext.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { agree, getAddresses } from '#engine/narration/captionContext.ts';
 import {
   type CaptionRule,
   type CaptionSentence,
   createRuleBuilder,
   Priority,
   unchanged,
-} from '../../../../narration/captionRule.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { createAddress } from '../../../../simulation/kernel/addresses.ts';
-import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+} from '#engine/narration/captionRule.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { getPlatform } from '../../model/services.ts';
 import type { Distribution, Entry } from '../../model/types.ts';
 import { findColdStarts } from '../coldStarts.ts';

@@ -1,9 +1,9 @@
-import { capacityFor, HEADROOM, HOUR_MS, MINUTE_MS, timeoutFor } from '../../../../failures/formulas.ts';
-import { formatExactMs, formatMs } from '../../../../format/duration.ts';
-import { formatCounted, formatNumber } from '../../../../format/format.ts';
-import { formatTimes } from '../../../../format/inWords.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { clamp, maxOf } from '../../../../utils/math.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { formatCounted, formatNumber } from '#common/format/format.ts';
+import { formatTimes } from '#common/format/inWords.ts';
+import { clamp, maxOf } from '#common/utils/math.ts';
+import { capacityFor, HEADROOM, HOUR_MS, MINUTE_MS, timeoutFor } from '#engine/failures/formulas.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
 import { usesAutoscaler } from '../../model/protocol/autoscaler.ts';
 import { addWorkers, adviseBackpressure } from './fixes.ts';
 import { describeLoad, findPeak, getCapacity, getUtilisation } from './load.ts';

@@ -1,10 +1,10 @@
-import { isOnLink, SILENCING_FAULTS, separates } from '../../../../failures/faults.ts';
-import { HEADROOM, roundDown, roundUp, SECOND_MS } from '../../../../failures/formulas.ts';
-import { formatExactMs, formatMs } from '../../../../format/duration.ts';
-import { formatCounted } from '../../../../format/format.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { isOnLink, SILENCING_FAULTS, separates } from '#engine/failures/faults.ts';
+import { HEADROOM, roundDown, roundUp, SECOND_MS } from '#engine/failures/formulas.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../../model/parameters.ts';
 import { DISPATCHER, getWorkerNumber } from '../../model/protocol/index.ts';
 import type { Entry } from '../../model/types.ts';

@@ -1,7 +1,7 @@
-import { capacityFor, HEADROOM } from '../../../../failures/formulas.ts';
-import { formatCounted } from '../../../../format/format.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import { capitalize } from '../../../../utils/text.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { capacityFor, HEADROOM } from '#engine/failures/formulas.ts';
+import { timeLink } from '#engine/narration/wording.ts';
 import { usesAutoscaler } from '../../model/protocol/autoscaler.ts';
 import type { Entry } from '../../model/types.ts';
 import { addWorkers, adviseBackpressure, shedLoad } from './fixes.ts';

@@ -1,10 +1,10 @@
-import { formatProcedure } from '../../../../failures/advice.ts';
-import { HEADROOM } from '../../../../failures/formulas.ts';
-import { formatExactMs, formatMs } from '../../../../format/duration.ts';
-import { formatCounted, formatShare } from '../../../../format/format.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import { maxOf } from '../../../../utils/math.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { formatCounted, formatShare } from '#common/format/format.ts';
+import { maxOf } from '#common/utils/math.ts';
+import { formatProcedure } from '#engine/failures/advice.ts';
+import { HEADROOM } from '#engine/failures/formulas.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { timeLink } from '#engine/narration/wording.ts';
 import { getCopyId } from '../../model/protocol/job.ts';
 import { addWorkers, getClientTimeoutMs, shedLoad } from './fixes.ts';
 import { compareLoad, getCapacity, getPhases, getTravelMs, getUtilisation, getWorkMsByJob } from './load.ts';

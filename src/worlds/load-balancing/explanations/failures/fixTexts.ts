@@ -1,4 +1,4 @@
-import type { FixTexts } from '../../../../failures/failureTexts.ts';
+import type { FixTexts } from '#engine/failures/failureTexts.ts';
 
 const RETRY_PRICE =
   'A request can run twice, so it must be idempotent. A retry budget keeps retries from overloading the other workers, so some clients don’t get a second try.';

@@ -1,6 +1,6 @@
-import { formatProcedure } from '../../../../failures/advice.ts';
-import { capacityFor, HEADROOM, HOUR_MS, SECOND_MS, timeoutFor } from '../../../../failures/formulas.ts';
-import { clamp, maxOf } from '../../../../utils/math.ts';
+import { clamp, maxOf } from '#common/utils/math.ts';
+import { formatProcedure } from '#engine/failures/advice.ts';
+import { capacityFor, HEADROOM, HOUR_MS, SECOND_MS, timeoutFor } from '#engine/failures/formulas.ts';
 import type { Params } from '../../model/parameters.ts';
 import { usesAutoscaler } from '../../model/protocol/autoscaler.ts';
 import { getLongestRequestMs, getLongestWorkMs, getPeakLoad, type Phase } from './load.ts';

@@ -1,7 +1,7 @@
-import { formatProcedure } from '../../../../failures/advice.ts';
-import { blocks, SILENCING_FAULTS } from '../../../../failures/faults.ts';
-import { formatExactMs, formatMs } from '../../../../format/duration.ts';
-import { capitalize } from '../../../../utils/text.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { formatProcedure } from '#engine/failures/advice.ts';
+import { blocks, SILENCING_FAULTS } from '#engine/failures/faults.ts';
 import { RESULTS } from '../../model/protocol/addresses.ts';
 import { isFromProcessCrash } from '../../model/protocol/facts.ts';
 import { getService } from '../../model/services.ts';

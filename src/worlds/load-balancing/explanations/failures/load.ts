@@ -1,9 +1,9 @@
-import { SECOND_MS } from '../../../../failures/formulas.ts';
-import { formatMs } from '../../../../format/duration.ts';
-import { formatNumber } from '../../../../format/format.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { maxOf, round1, sumBy } from '../../../../utils/math.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatNumber } from '#common/format/format.ts';
+import { maxOf, round1, sumBy } from '#common/utils/math.ts';
+import { SECOND_MS } from '#engine/failures/formulas.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { getDispatchPolicy, hasNodes, type Params } from '../../model/parameters.ts';
 import { usesAutoscaler } from '../../model/protocol/autoscaler.ts';
 import type { Entry } from '../../model/types.ts';

@@ -1,8 +1,8 @@
-import { blocks, SILENCING_FAULTS } from '../../../../failures/faults.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { createAddress, parseAddress } from '../../../../simulation/kernel/addresses.ts';
-import type { Address, TraceEntry } from '../../../../simulation/kernel/types.ts';
-import { maxOf } from '../../../../utils/math.ts';
+import { maxOf } from '#common/utils/math.ts';
+import { blocks, SILENCING_FAULTS } from '#engine/failures/faults.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { createAddress, parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Address, TraceEntry } from '#engine/simulation/kernel/types.ts';
 import { CLIENTS, DISPATCHER } from '../../model/protocol/index.ts';
 import type { DistributionEvidence, DistributionFault } from './types.ts';
 

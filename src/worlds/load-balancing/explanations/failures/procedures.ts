@@ -1,4 +1,4 @@
-import type { FixTexts } from '../../../../failures/failureTexts.ts';
+import type { FixTexts } from '#engine/failures/failureTexts.ts';
 
 export const ROLL_BACK_ADVICE =
   'No healthy worker is left to send the jobs to. Roll back, or repair what the workers depend on.';

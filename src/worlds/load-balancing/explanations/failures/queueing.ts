@@ -1,11 +1,11 @@
 import { greatest, pairs } from 'd3-array';
-import { HEADROOM, TARGET_UTILISATION } from '../../../../failures/formulas.ts';
-import { formatExactMs, formatMs } from '../../../../format/duration.ts';
-import { formatCounted, formatShare } from '../../../../format/format.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { formatJobs, timeLink } from '../../../../narration/wording.ts';
-import { maxOf } from '../../../../utils/math.ts';
-import { capitalize } from '../../../../utils/text.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { formatCounted, formatShare } from '#common/format/format.ts';
+import { maxOf } from '#common/utils/math.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { HEADROOM, TARGET_UTILISATION } from '#engine/failures/formulas.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { formatJobs, timeLink } from '#engine/narration/wording.ts';
 import type { Params } from '../../model/parameters.ts';
 import { usesAutoscaler } from '../../model/protocol/autoscaler.ts';
 import { getCopyId, getPolicy } from '../../model/protocol/index.ts';

@@ -1,9 +1,9 @@
 import { greatest } from 'd3-array';
-import { HOUR_MS, timeoutFor } from '../../../../failures/formulas.ts';
-import { formatExactMs, formatMs } from '../../../../format/duration.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import { maxOf } from '../../../../utils/math.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { maxOf } from '#common/utils/math.ts';
+import { HOUR_MS, timeoutFor } from '#engine/failures/formulas.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { timeLink } from '#engine/narration/wording.ts';
 import { getPlatform } from '../../model/services.ts';
 import { findColdStarts } from '../coldStarts.ts';
 import { WAIT_END_KINDS } from '../harms.ts';

@@ -1,8 +1,8 @@
-import { formatCounted } from '../../../../format/format.ts';
-import type { ResultFact } from '../../../../scene/result/fact.ts';
-import { nameOrCount } from '../../../../scene/result/factText.ts';
-import { Periods } from '../../../../scene/result/periods.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
+import { formatCounted } from '#common/format/format.ts';
+import type { ResultFact } from '#engine/scene/result/fact.ts';
+import { nameOrCount } from '#engine/scene/result/factText.ts';
+import { Periods } from '#engine/scene/result/periods.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 import type { AnyEntry } from '../../model/types.ts';
 import { getName } from './names.ts';
 

@@ -1,5 +1,5 @@
-import type { ResultFact } from '../../../../scene/result/fact.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import type { ResultFact } from '#engine/scene/result/fact.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { AnyEntry, Entry } from '../../model/types.ts';
 
 /** Failed health checks, in their worker's lane. Those in a row that got it taken out or restarted are decisive. */

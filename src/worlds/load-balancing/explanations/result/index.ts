@@ -1,5 +1,5 @@
-import type { WorldFacts } from '../../../../scene/result/fact.ts';
-import type { TraceEntry } from '../../../../simulation/kernel/types.ts';
+import type { WorldFacts } from '#engine/scene/result/fact.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../../model/parameters.ts';
 import type { AnyEntry, Kind } from '../../model/types.ts';
 import { getChangeFacts } from './changes.ts';

@@ -1,5 +1,5 @@
-import { FACT_SEVERITY, type ResultFact } from '../../../../scene/result/fact.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import { FACT_SEVERITY, type ResultFact } from '#engine/scene/result/fact.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import { getCopyId, toJobId } from '../../model/protocol/job.ts';
 import type { AnyEntry } from '../../model/types.ts';
 import { LANES } from './names.ts';

@@ -1,5 +1,5 @@
-import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 
 /** These stand in for processes, so that their facts have lanes of their own. */
 export const LANES = {

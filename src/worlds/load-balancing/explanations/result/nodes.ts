@@ -1,7 +1,7 @@
-import { formatCounted } from '../../../../format/format.ts';
-import type { ResultFact } from '../../../../scene/result/fact.ts';
-import { Periods } from '../../../../scene/result/periods.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import { formatCounted } from '#common/format/format.ts';
+import type { ResultFact } from '#engine/scene/result/fact.ts';
+import { Periods } from '#engine/scene/result/periods.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import { DISPATCHER, getCopyId } from '../../model/protocol/index.ts';
 import type { AnyEntry } from '../../model/types.ts';
 import { LANES } from './names.ts';

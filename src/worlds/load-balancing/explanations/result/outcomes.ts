@@ -1,8 +1,8 @@
 import { range, rollup } from 'd3-array';
-import type { ResultFact } from '../../../../scene/result/fact.ts';
-import { Periods } from '../../../../scene/result/periods.ts';
-import { MICROS_PER_SECOND } from '../../../../simulation/kernel/time.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
+import type { ResultFact } from '#engine/scene/result/fact.ts';
+import { Periods } from '#engine/scene/result/periods.ts';
+import { MICROS_PER_SECOND } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../../model/parameters.ts';
 import { getPlatform } from '../../model/services.ts';
 import type { AnyEntry } from '../../model/types.ts';

@@ -1,8 +1,8 @@
-import type { ResultFact } from '../../../../scene/result/fact.ts';
-import { Periods } from '../../../../scene/result/periods.ts';
-import { parseAddress } from '../../../../simulation/kernel/addresses.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
+import type { ResultFact } from '#engine/scene/result/fact.ts';
+import { Periods } from '#engine/scene/result/periods.ts';
+import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../../model/parameters.ts';
 import { getLoadPerWorker, needsWarmUp, usesAutoscaler } from '../../model/protocol/autoscaler.ts';
 import { getPlatform } from '../../model/services.ts';

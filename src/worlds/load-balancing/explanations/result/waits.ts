@@ -1,7 +1,7 @@
 import { greatest } from 'd3-array';
-import type { ResultFact } from '../../../../scene/result/fact.ts';
-import { formatLength } from '../../../../scene/result/periods.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import type { ResultFact } from '#engine/scene/result/fact.ts';
+import { formatLength } from '#engine/scene/result/periods.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import { getCopyId, toCopyId } from '../../model/protocol/job.ts';
 import type { AnyEntry } from '../../model/types.ts';
 import { getName, LANES } from './names.ts';

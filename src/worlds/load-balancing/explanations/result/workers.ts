@@ -1,6 +1,6 @@
-import { FACT_SEVERITY, type ResultFact } from '../../../../scene/result/fact.ts';
-import { Periods } from '../../../../scene/result/periods.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import { FACT_SEVERITY, type ResultFact } from '#engine/scene/result/fact.ts';
+import { Periods } from '#engine/scene/result/periods.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../../model/parameters.ts';
 import { usesAutoscaler } from '../../model/protocol/autoscaler.ts';
 import { getPlatform } from '../../model/services.ts';

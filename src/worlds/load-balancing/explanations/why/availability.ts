@@ -1,18 +1,18 @@
-import { formatExactMs } from '../../../../format/duration.ts';
-import { findProcessFault } from '../../../../narration/activeFaults.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import type { Reason } from '../../../../narration/why.ts';
-import { formatProcesses, timeLink } from '../../../../narration/wording.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { capitalize } from '../../../../utils/text.ts';
-import { NOW, type Sentences } from '../../../shared/explanations/faultExplanations.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { findProcessFault } from '#engine/narration/activeFaults.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import type { Reason } from '#engine/narration/why.ts';
+import { formatProcesses, timeLink } from '#engine/narration/wording.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { NOW, type Sentences } from '../../../common/explanations/faultExplanations.ts';
 import {
   explainUndelivered,
   findDowntimes,
   findProcessImpediments,
   findTrafficImpediments,
   type Impediments,
-} from '../../../shared/explanations/jobImpediments.ts';
+} from '../../../common/explanations/jobImpediments.ts';
 import { getWorkerNumber } from '../../model/protocol/addresses.ts';
 import { DISPATCHER, getCopyId } from '../../model/protocol/index.ts';
 import { parseTimerId } from '../../model/protocol/timers.ts';

@@ -1,6 +1,6 @@
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import type { Background } from '../../../../narration/why.ts';
-import { NOW } from '../../../shared/explanations/faultExplanations.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import type { Background } from '#engine/narration/why.ts';
+import { NOW } from '../../../common/explanations/faultExplanations.ts';
 import type { PolicyId } from '../../model/protocol/index.ts';
 import { CHOOSE_WORKER } from '../../model/protocol/rules.ts';
 import type { AnyEntry } from '../../model/types.ts';

@@ -1,7 +1,7 @@
-import { cite } from '../../../../narration/runHistory.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { explainDrop, NOW, type Sentences } from '../../../shared/explanations/faultExplanations.ts';
+import { cite } from '#engine/narration/runHistory.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { explainDrop, NOW, type Sentences } from '../../../common/explanations/faultExplanations.ts';
 import { CLIENTS, DISPATCHER, getCopyId } from '../../model/protocol/index.ts';
 import { type JobCopy, toCopyId } from '../../model/protocol/job.ts';
 import type { Entry, JobEntry } from '../../model/types.ts';

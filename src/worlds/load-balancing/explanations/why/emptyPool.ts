@@ -1,9 +1,9 @@
-import { formatExactMs, formatMs } from '../../../../format/duration.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import type { Reason } from '../../../../narration/why.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import type { Sentences } from '../../../shared/explanations/faultExplanations.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import type { Reason } from '#engine/narration/why.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import type { Sentences } from '../../../common/explanations/faultExplanations.ts';
 import type { AnyEntry, Distribution, Entry } from '../../model/types.ts';
 import { type ColdStart, findColdStarts } from '../coldStarts.ts';
 import type { DistributionHistory } from './queries.ts';

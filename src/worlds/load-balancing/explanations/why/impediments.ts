@@ -1,12 +1,12 @@
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { NOW } from '../../../shared/explanations/faultExplanations.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { NOW } from '../../../common/explanations/faultExplanations.ts';
 import {
   findProcessImpediments,
   findScaleIn,
   findTrafficImpediments,
   type Impediments,
-} from '../../../shared/explanations/jobImpediments.ts';
+} from '../../../common/explanations/jobImpediments.ts';
 import { DISPATCHER, getCopyId } from '../../model/protocol/index.ts';
 import { type JobCopy, toCopyId } from '../../model/protocol/job.ts';
 import { type DistributionMessage, getCarriedJobs } from '../../model/protocol/messages.ts';

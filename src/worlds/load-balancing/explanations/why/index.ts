@@ -1,5 +1,5 @@
-import { cite } from '../../../../narration/runHistory.ts';
-import type { Reason, Reasons, Victims, WhySubject } from '../../../../narration/why.ts';
+import { cite } from '#engine/narration/runHistory.ts';
+import type { Reason, Reasons, Victims, WhySubject } from '#engine/narration/why.ts';
 import { isFromProcessCrash } from '../../model/protocol/facts.ts';
 import type { Distribution, Entry } from '../../model/types.ts';
 import { getWorkerLoads } from '../../model/workerLoads.ts';

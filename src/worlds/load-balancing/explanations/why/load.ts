@@ -1,10 +1,10 @@
-import { joinSentences } from '../../../../narration/lostContact.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Address, TraceEntry } from '../../../../simulation/kernel/types.ts';
-import { NOW, type Sentences } from '../../../shared/explanations/faultExplanations.ts';
-import { findOverload, getLoad, type Overload, type Pool } from '../../../shared/explanations/overload.ts';
-import { describeCauses, describePoolCapacity } from '../../../shared/explanations/overloadSentences.ts';
+import { joinSentences } from '#engine/narration/lostContact.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { NOW, type Sentences } from '../../../common/explanations/faultExplanations.ts';
+import { findOverload, getLoad, type Overload, type Pool } from '../../../common/explanations/overload.ts';
+import { describeCauses, describePoolCapacity } from '../../../common/explanations/overloadSentences.ts';
 import type { AnyEntry, Distribution } from '../../model/types.ts';
 import { explainExclusion, isAvailable } from './availability.ts';
 import { afterFaults, type DistributionHistory, getNowMs } from './queries.ts';

@@ -1,18 +1,18 @@
-import { formatExactMs } from '../../../../format/duration.ts';
-import { formatTimes } from '../../../../format/inWords.ts';
-import { findProcessFault } from '../../../../narration/activeFaults.ts';
-import { joinSentences } from '../../../../narration/lostContact.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import type { Reason } from '../../../../narration/why.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import { formatTimes } from '#common/format/inWords.ts';
+import { findProcessFault } from '#engine/narration/activeFaults.ts';
+import { joinSentences } from '#engine/narration/lostContact.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import type { Reason } from '#engine/narration/why.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import {
   explainDowntime,
   explainDrop,
   explainSlowdown,
   UNKNOWN_CAUSE,
-} from '../../../shared/explanations/faultExplanations.ts';
+} from '../../../common/explanations/faultExplanations.ts';
 import { getWorkerNumber } from '../../model/protocol/addresses.ts';
 import { isFromProcessCrash } from '../../model/protocol/facts.ts';
 import { DISPATCHER, getCopyId } from '../../model/protocol/index.ts';

@@ -1,7 +1,7 @@
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { capitalize } from '../../../../utils/text.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { getWorkerNumber } from '../../model/protocol/addresses.ts';
 import type { PolicyId } from '../../model/protocol/index.ts';
 import { CHOOSE_WORKER } from '../../model/protocol/rules.ts';

@@ -1,9 +1,9 @@
-import { joinSentences } from '../../../../narration/lostContact.ts';
-import type { RunHistory } from '../../../../narration/runHistory.ts';
-import { microsToMs } from '../../../../simulation/kernel/time.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
-import type { Sentences } from '../../../shared/explanations/faultExplanations.ts';
-import { describeFaults } from '../../../shared/explanations/jobImpediments.ts';
+import { joinSentences } from '#engine/narration/lostContact.ts';
+import type { RunHistory } from '#engine/narration/runHistory.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { Sentences } from '../../../common/explanations/faultExplanations.ts';
+import { describeFaults } from '../../../common/explanations/jobImpediments.ts';
 import { getPlatform, type Platform } from '../../model/services.ts';
 import type { AnyEntry, Distribution, JobEntry } from '../../model/types.ts';
 import { getWorkerLoads, type WorkerLoad } from '../../model/workerLoads.ts';

@@ -1,6 +1,6 @@
-import { cite } from '../../../../narration/runHistory.ts';
-import type { Reason } from '../../../../narration/why.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import { cite } from '#engine/narration/runHistory.ts';
+import type { Reason } from '#engine/narration/why.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { Distribution, Entry } from '../../model/types.ts';
 import { explainFailedChecks } from './availability.ts';
 import { afterFaults, type DistributionHistory, getRunPlatform } from './queries.ts';

@@ -1,14 +1,14 @@
-import { formatExactMs, formatMs } from '../../../../format/duration.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import type { Reason } from '../../../../narration/why.ts';
-import { formatJobs } from '../../../../narration/wording.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import type { Reason } from '#engine/narration/why.ts';
+import { formatJobs } from '#engine/narration/wording.ts';
 import {
   explainDowntime,
   explainSlowdown,
   NOW,
   UNKNOWN_CAUSE,
-} from '../../../shared/explanations/faultExplanations.ts';
+} from '../../../common/explanations/faultExplanations.ts';
 import { getWorkerNumber } from '../../model/protocol/addresses.ts';
 import { DISPATCHER } from '../../model/protocol/index.ts';
 import type { AnyEntry, Distribution, Entry } from '../../model/types.ts';

@@ -7,10 +7,10 @@ import {
   type MeterQuestion,
   type Wait,
   waitsFor,
-} from '../../../../narration/waits.ts';
-import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { NOW } from '../../../shared/explanations/faultExplanations.ts';
+} from '#engine/narration/waits.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { NOW } from '../../../common/explanations/faultExplanations.ts';
 import { type DistributionTotals, distributionTotals } from '../../model/metrics/totals.ts';
 import { DISPATCHER } from '../../model/protocol/addresses.ts';
 import { toCopyId, toJobId } from '../../model/protocol/job.ts';

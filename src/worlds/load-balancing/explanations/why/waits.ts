@@ -1,18 +1,18 @@
-import { formatMs } from '../../../../format/duration.ts';
-import { joinSentences } from '../../../../narration/lostContact.ts';
-import { findProcessObstacle } from '../../../../narration/obstacles.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import type { Reason } from '../../../../narration/why.ts';
-import { formatJobs, timeLink } from '../../../../narration/wording.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { joinSentences } from '#engine/narration/lostContact.ts';
+import { findProcessObstacle } from '#engine/narration/obstacles.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import type { Reason } from '#engine/narration/why.ts';
+import { formatJobs, timeLink } from '#engine/narration/wording.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import {
   describeSlowdown,
   explainDowntime,
   NOW,
   type Sentences,
-} from '../../../shared/explanations/faultExplanations.ts';
-import { describeFaults, withFaults } from '../../../shared/explanations/jobImpediments.ts';
+} from '../../../common/explanations/faultExplanations.ts';
+import { describeFaults, withFaults } from '../../../common/explanations/jobImpediments.ts';
 import { DISPATCHER, getCopyId } from '../../model/protocol/index.ts';
 import type { Distribution, Entry } from '../../model/types.ts';
 import { explainBusyEjections, explainMissingWorkers } from './availability.ts';

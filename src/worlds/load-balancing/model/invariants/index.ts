@@ -1,6 +1,6 @@
-import type { Checker } from '../../../../simulation/invariants/checker.ts';
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
+import type { Checker } from '#engine/simulation/invariants/checker.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 import { type ConnectionFailed, isFromPlannedStop } from '../protocol/facts.ts';
 import { DISPATCHER, type WorkTracker, workTracker } from '../protocol/index.ts';
 import type { Distribution } from '../types.ts';

@@ -1,9 +1,9 @@
-import type { Checker } from '../../../../simulation/invariants/checker.ts';
-import { compareAddresses } from '../../../../simulation/kernel/addresses.ts';
-import { emptyMap, type PersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import type { Checker } from '#engine/simulation/invariants/checker.ts';
+import { compareAddresses } from '#engine/simulation/kernel/addresses.ts';
+import { emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import { DISPATCHER, getWorkerNumber, isEjected } from '../protocol/index.ts';
 import { hasJob } from '../protocol/worker.ts';
 import type { Distribution, View } from '../types.ts';

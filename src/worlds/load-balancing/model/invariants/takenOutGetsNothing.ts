@@ -1,5 +1,5 @@
-import type { Checker } from '../../../../simulation/invariants/checker.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import type { Checker } from '#engine/simulation/invariants/checker.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import { DISPATCHER } from '../protocol/index.ts';
 import type { Distribution } from '../types.ts';
 

@@ -1,5 +1,5 @@
-import { type ChunkedVector, emptyVector } from '../../../../simulation/kernel/chunkedVector.ts';
-import { emptyMap, type PersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
+import { type ChunkedVector, emptyVector } from '#engine/simulation/kernel/chunkedVector.ts';
+import { emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
 import { RESULTS } from '../protocol/addresses.ts';
 import type { AnyEntry, Kind } from '../types.ts';
 

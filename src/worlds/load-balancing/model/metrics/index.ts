@@ -1,9 +1,9 @@
-import { compareAddresses, formatAddress } from '../../../../simulation/kernel/addresses.ts';
-import { MICROS_PER_SECOND } from '../../../../simulation/kernel/time.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
-import { type Metric, type MetricIdOf, toLossBand } from '../../../../simulation/metrics/metric.ts';
-import { type Chart, createSeriesSelector, optionalMicrosToMs } from '../../../../simulation/metrics/series.ts';
-import { count, duration, metricValue } from '../../../../simulation/metrics/values.ts';
+import { compareAddresses, formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import { MICROS_PER_SECOND } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { type Metric, type MetricIdOf, toLossBand } from '#engine/simulation/metrics/metric.ts';
+import { type Chart, createSeriesSelector, optionalMicrosToMs } from '#engine/simulation/metrics/series.ts';
+import { count, duration, metricValue } from '#engine/simulation/metrics/values.ts';
 import { MAX_SHOWN_LOSSES } from '../protocol/workTracker.ts';
 import type { Distribution } from '../types.ts';
 import { getDistributionJobPlaces } from './jobPlaces.ts';

@@ -1,12 +1,12 @@
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import {
   assignJobLocations,
   type JobLocation,
   type ListedJob,
   lostJobs,
   MAX_LISTED_JOBS,
-} from '../../../../simulation/metrics/jobLocations.ts';
+} from '#engine/simulation/metrics/jobLocations.ts';
 import { CLIENTS, RESULTS, toJobId } from '../protocol/index.ts';
 import { MAX_SHOWN_LOSSES } from '../protocol/workTracker.ts';
 import type { View } from '../types.ts';

@@ -1,14 +1,9 @@
-import { parseAddress } from '../../../../simulation/kernel/addresses.ts';
-import { type ChunkedVector, emptyVector } from '../../../../simulation/kernel/chunkedVector.ts';
-import { emptyMap, type PersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
-import type { Address, Fold, Micros } from '../../../../simulation/kernel/types.ts';
-import { defineCounters } from '../../../../simulation/metrics/counters.ts';
-import {
-  addDuration,
-  type Durations,
-  emptyDurations,
-  slideWindow,
-} from '../../../../simulation/metrics/slidingWindow.ts';
+import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import { type ChunkedVector, emptyVector } from '#engine/simulation/kernel/chunkedVector.ts';
+import { emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
+import type { Address, Fold, Micros } from '#engine/simulation/kernel/types.ts';
+import { defineCounters } from '#engine/simulation/metrics/counters.ts';
+import { addDuration, type Durations, emptyDurations, slideWindow } from '#engine/simulation/metrics/slidingWindow.ts';
 import { isFromPlannedStop } from '../protocol/facts.ts';
 import { getCopyId, type WorkTracker, workTracker } from '../protocol/index.ts';
 import type { AnyEntry, Distribution } from '../types.ts';

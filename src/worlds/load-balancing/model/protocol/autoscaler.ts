@@ -1,6 +1,6 @@
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Env, Micros } from '../../../../simulation/kernel/types.ts';
-import { clamp, round1 } from '../../../../utils/math.ts';
+import { clamp, round1 } from '#common/utils/math.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Env, Micros } from '#engine/simulation/kernel/types.ts';
 import { type Params, restartsWorkers } from '../parameters.ts';
 
 /*

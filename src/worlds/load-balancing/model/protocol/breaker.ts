@@ -1,5 +1,5 @@
-import { createAddress } from '../../../../simulation/kernel/addresses.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { Params } from '../parameters.ts';
 import type { Breaker, Breakers, DispatcherEffect } from './dispatcher.ts';
 

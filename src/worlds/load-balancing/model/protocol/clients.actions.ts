@@ -1,6 +1,6 @@
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../../simulation/machines/typedMachine.ts';
-import { interArrivalMicros } from '../../../shared/model/arrivals.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { BaseEvent, EffectOf, EventOf, ResultOf } from '#engine/simulation/machines/typedMachine.ts';
+import { interArrivalMicros } from '../../../common/model/arrivals.ts';
 import { DISPATCHER } from './addresses.ts';
 import { type ClientsData, type ClientsSpec, NEW_CLIENTS } from './clients.ts';
 import type { ClientAttemptOutcome } from './facts.ts';

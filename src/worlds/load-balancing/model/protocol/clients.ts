@@ -1,4 +1,4 @@
-import { emptyMap, type PersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
+import { emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
 import type { Params } from '../parameters.ts';
 import type { ClientFact } from './facts.ts';
 import type { Job } from './job.ts';

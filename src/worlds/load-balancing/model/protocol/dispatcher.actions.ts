@@ -1,7 +1,7 @@
-import { createAddress } from '../../../../simulation/kernel/addresses.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import { askLearnerRule } from '../../../../simulation/machines/ruleHook.ts';
-import type { EventOf } from '../../../../simulation/machines/typedMachine.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { askLearnerRule } from '#engine/simulation/machines/ruleHook.ts';
+import type { EventOf } from '#engine/simulation/machines/typedMachine.ts';
 import { hasConnections, restartsWorkers } from '../parameters.ts';
 import { CLIENTS, getWorkerNumber } from './addresses.ts';
 import { getDesiredWorkers, listProtectedWorkers, needsWarmUpNow, stabilize, usesAutoscaler } from './autoscaler.ts';

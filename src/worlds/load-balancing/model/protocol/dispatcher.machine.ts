@@ -1,7 +1,7 @@
 import { setup } from 'xstate';
-import { createAddress } from '../../../../simulation/kernel/addresses.ts';
-import { machineProcess } from '../../../../simulation/machines/machineProcess.ts';
-import { type ConfigOf, typedMachine } from '../../../../simulation/machines/typedMachine.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import { machineProcess } from '#engine/simulation/machines/machineProcess.ts';
+import { type ConfigOf, typedMachine } from '#engine/simulation/machines/typedMachine.ts';
 import * as actions from './dispatcher.actions.ts';
 import { type DispatcherData, type DispatcherSpec, NEW_DISPATCHER } from './dispatcher.ts';
 import * as keepalive from './keepalive.actions.ts';

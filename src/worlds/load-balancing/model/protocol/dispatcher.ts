@@ -1,7 +1,7 @@
-import { emptyDeque, type PersistentDeque } from '../../../../simulation/kernel/persistentDeque.ts';
-import { emptyMap, type PersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
-import type { BaseEvent, EffectOf, ResultOf } from '../../../../simulation/machines/typedMachine.ts';
+import { emptyDeque, type PersistentDeque } from '#engine/simulation/kernel/persistentDeque.ts';
+import { emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { BaseEvent, EffectOf, ResultOf } from '#engine/simulation/machines/typedMachine.ts';
 import type { Params } from '../parameters.ts';
 import type { Recommendation } from './autoscaler.ts';
 import type { DispatcherFact } from './facts.ts';

@@ -1,7 +1,7 @@
-import { createAddress } from '../../../../simulation/kernel/addresses.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
-import { askLearnerRule } from '../../../../simulation/machines/ruleHook.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { askLearnerRule } from '#engine/simulation/machines/ruleHook.ts';
 import { hasConnections, hasNodes, type Params } from '../parameters.ts';
 import { getWorkerNumber } from './addresses.ts';
 import { allowsRequest, halfOpenTimer } from './breaker.ts';

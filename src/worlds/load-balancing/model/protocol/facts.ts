@@ -1,4 +1,4 @@
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../parameters.ts';
 import type { JobCopy } from './job.ts';
 import type { PolicyId } from './policies/policy.ts';

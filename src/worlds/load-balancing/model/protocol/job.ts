@@ -1,5 +1,5 @@
-import type { Env } from '../../../../simulation/kernel/types.ts';
-import { getPhotoName, sampleJobSize } from '../../../shared/model/workItem.ts';
+import type { Env } from '#engine/simulation/kernel/types.ts';
+import { getPhotoName, sampleJobSize } from '../../../common/model/workItem.ts';
 import { hasNodes, type Params } from '../parameters.ts';
 
 /** A photo or a video that someone uploaded. (`IWorkItem` in the workshop's C# series.) */

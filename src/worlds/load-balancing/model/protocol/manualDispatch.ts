@@ -1,6 +1,6 @@
-import { createAddress } from '../../../../simulation/kernel/addresses.ts';
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address, InFlight } from '../../../../simulation/kernel/types.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address, InFlight } from '#engine/simulation/kernel/types.ts';
 import type { View } from '../types.ts';
 import { DISPATCHER } from './addresses.ts';
 import type { Job } from './job.ts';

@@ -1,13 +1,8 @@
 import { setup } from 'xstate';
-import { emptyMap, type PersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
-import { machineProcess } from '../../../../simulation/machines/machineProcess.ts';
-import {
-  type ConfigOf,
-  type EventOf,
-  type ResultOf,
-  typedMachine,
-} from '../../../../simulation/machines/typedMachine.ts';
-import { findProgramId } from '../../../../simulation/programs/protocol.ts';
+import { emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
+import { machineProcess } from '#engine/simulation/machines/machineProcess.ts';
+import { type ConfigOf, type EventOf, type ResultOf, typedMachine } from '#engine/simulation/machines/typedMachine.ts';
+import { findProgramId } from '#engine/simulation/programs/protocol.ts';
 import type { Params } from '../parameters.ts';
 import type { ResultsFact } from './facts.ts';
 import type { WorkerToResults } from './messages.ts';

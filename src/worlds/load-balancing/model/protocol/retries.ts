@@ -1,5 +1,5 @@
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Env, Micros } from '../../../../simulation/kernel/types.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Env, Micros } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../parameters.ts';
 
 const MAX_BACKOFF_MS = 60_000;

@@ -1,6 +1,6 @@
-import { createAddress } from '../../../../simulation/kernel/addresses.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { EventOf } from '../../../../simulation/machines/typedMachine.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { EventOf } from '#engine/simulation/machines/typedMachine.ts';
 import { getWorkerNumber } from './addresses.ts';
 import type {
   DispatcherData,

@@ -1,5 +1,5 @@
-import type { Address, Json } from '../../../../simulation/kernel/types.ts';
-import { booleanRuleHook, type RuleHook } from '../../../../simulation/machines/ruleHook.ts';
+import type { Address, Json } from '#engine/simulation/kernel/types.ts';
+import { booleanRuleHook, type RuleHook } from '#engine/simulation/machines/ruleHook.ts';
 
 /*
  * What a learner's rule may decide in this world. A question holds the arguments of the learner's function, by name and in

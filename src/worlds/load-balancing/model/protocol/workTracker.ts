@@ -1,9 +1,9 @@
-import { type ChunkedVector, emptyVector } from '../../../../simulation/kernel/chunkedVector.ts';
-import { findBlockingRule } from '../../../../simulation/kernel/network.ts';
-import { emptyMap, type PersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address, Fold, Micros } from '../../../../simulation/kernel/types.ts';
-import { getPendingCalls } from '../../../../simulation/programs/protocol.ts';
+import { type ChunkedVector, emptyVector } from '#engine/simulation/kernel/chunkedVector.ts';
+import { findBlockingRule } from '#engine/simulation/kernel/network.ts';
+import { emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address, Fold, Micros } from '#engine/simulation/kernel/types.ts';
+import { getPendingCalls } from '#engine/simulation/programs/protocol.ts';
 import type { AnyEntry, Distribution, Entry, Kind, View } from '../types.ts';
 import { CLIENTS, DISPATCHER } from './addresses.ts';
 import { getCopyId, type JobCopy, toCopyId, toJobId } from './job.ts';

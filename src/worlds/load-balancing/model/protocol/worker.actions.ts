@@ -1,7 +1,7 @@
-import { createAddress } from '../../../../simulation/kernel/addresses.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../../simulation/machines/typedMachine.ts';
-import { findProgramId } from '../../../../simulation/programs/protocol.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { BaseEvent, EffectOf, EventOf, ResultOf } from '#engine/simulation/machines/typedMachine.ts';
+import { findProgramId } from '#engine/simulation/programs/protocol.ts';
 import { getDispatchPolicy, hasNodes } from '../parameters.ts';
 import { CLIENTS, DISPATCHER, getWorkerNumber, RESULTS } from './addresses.ts';
 import { type Job, toCopyId } from './job.ts';

@@ -1,4 +1,4 @@
-import { emptyDeque, type PersistentDeque } from '../../../../simulation/kernel/persistentDeque.ts';
+import { emptyDeque, type PersistentDeque } from '#engine/simulation/kernel/persistentDeque.ts';
 import type { Params } from '../parameters.ts';
 import type { WorkerFact } from './facts.ts';
 import type { Job } from './job.ts';

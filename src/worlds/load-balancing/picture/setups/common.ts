@@ -1,8 +1,8 @@
-import { type PlaygroundSlider, parameterSlider } from '../../../../simulation/scenarios/sliders.ts';
-import { CREATED_JOBS, jobsOf, leftoversOf, lostJobsOf } from '../../../shared/picture/leftovers.ts';
-import { formatSeconds, type Outcome, total } from '../../../shared/picture/outcome.ts';
-import type { PlaygroundMoment } from '../../../shared/picture/playground.ts';
-import { aboutLatest } from '../../../shared/picture/playgroundAlarms.ts';
+import { type PlaygroundSlider, parameterSlider } from '#engine/simulation/scenarios/sliders.ts';
+import { CREATED_JOBS, jobsOf, leftoversOf, lostJobsOf } from '../../../common/picture/leftovers.ts';
+import { formatSeconds, type Outcome, total } from '../../../common/picture/outcome.ts';
+import type { PlaygroundMoment } from '../../../common/picture/playground.ts';
+import { aboutLatest } from '../../../common/picture/playgroundAlarms.ts';
 import type { DistributionMetricId } from '../../model/metrics/index.ts';
 import { type DistributionTotals, distributionTotals } from '../../model/metrics/totals.ts';
 import { usesAutoscaler } from '../../model/protocol/autoscaler.ts';

@@ -1,5 +1,5 @@
-import { formatCounted } from '../../../../format/format.ts';
-import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
 import {
   type Dare,
   type DareMoment,
@@ -8,8 +8,8 @@ import {
   needMore,
   needNo,
   typedConditions,
-} from '../../../shared/picture/dare.ts';
-import { formatSeconds } from '../../../shared/picture/outcome.ts';
+} from '../../../common/picture/dare.ts';
+import { formatSeconds } from '../../../common/picture/outcome.ts';
 import type { DistributionMetricId } from '../../model/metrics/index.ts';
 import { getWorkerNumber } from '../../model/protocol/addresses.ts';
 import type { Distribution } from '../../model/types.ts';

@@ -1,9 +1,9 @@
-import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import { fixSwitch } from '../../../../simulation/scenarios/fixRows.ts';
-import type { PlaygroundSlider } from '../../../../simulation/scenarios/sliders.ts';
-import { withRareHarms } from '../../../shared/picture/outcome.ts';
-import { findButton, jobTimeSlider, loadSlider } from '../../../shared/picture/playgroundControls.ts';
-import type { PlaygroundButton, Setup } from '../../../shared/picture/setup.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import { fixSwitch } from '#engine/simulation/scenarios/fixRows.ts';
+import type { PlaygroundSlider } from '#engine/simulation/scenarios/sliders.ts';
+import { withRareHarms } from '../../../common/picture/outcome.ts';
+import { findButton, jobTimeSlider, loadSlider } from '../../../common/picture/playgroundControls.ts';
+import type { PlaygroundButton, Setup } from '../../../common/picture/setup.ts';
 import type { DistributionMetricId } from '../../model/metrics/index.ts';
 import type { Params } from '../../model/parameters.ts';
 import { getWorkerNumber } from '../../model/protocol/addresses.ts';

@@ -1,4 +1,4 @@
-import type { Exercise } from '../../../shared/exercises/exercise.ts';
+import type { Exercise } from '../../../common/exercises/exercise.ts';
 import { admit } from './admit/index.ts';
 import { chooseWorker } from './chooseWorker/index.ts';
 

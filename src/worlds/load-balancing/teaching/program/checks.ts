@@ -1,14 +1,14 @@
-import { formatMs } from '../../../../format/duration.ts';
-import { formatCounted } from '../../../../format/format.ts';
-import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
-import { RESTART_MICROS } from '../../../../simulation/programs/protocol.ts';
-import { formatList } from '../../../../utils/text.ts';
-import { getDisplayName } from '../../../shared/picture/sceneHelpers.ts';
-import { describeFailedShare } from '../../../shared/programs/extent.ts';
-import { listEntries } from '../../../shared/programs/levelHelpers.ts';
-import type { Check, CountTable } from '../../../shared/programs/program.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { formatList } from '#common/utils/text.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import { RESTART_MICROS } from '#engine/simulation/programs/protocol.ts';
+import { getDisplayName } from '../../../common/picture/sceneHelpers.ts';
+import { describeFailedShare } from '../../../common/programs/extent.ts';
+import { listEntries } from '../../../common/programs/levelHelpers.ts';
+import type { Check, CountTable } from '../../../common/programs/program.ts';
 import type { Distribution } from '../../model/types.ts';
 import {
   countCalls,

@@ -1,12 +1,12 @@
-import { createAddress } from '../../../../simulation/kernel/addresses.ts';
-import { emptyDeque, type PersistentDeque } from '../../../../simulation/kernel/persistentDeque.ts';
-import { emptyMap, type PersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
-import { programProcess, readDuration, type Turn } from '../../../../simulation/programs/programProcess.ts';
-import { type PendingCall, ProgramError } from '../../../../simulation/programs/protocol.ts';
-import { readField, readKnown, update } from '../../../shared/programs/programCalls.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import { emptyDeque, type PersistentDeque } from '#engine/simulation/kernel/persistentDeque.ts';
+import { emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import { programProcess, readDuration, type Turn } from '#engine/simulation/programs/programProcess.ts';
+import { type PendingCall, ProgramError } from '#engine/simulation/programs/protocol.ts';
+import { readField, readKnown, update } from '../../../common/programs/programCalls.ts';
 import type { Params } from '../../model/parameters.ts';
 import { CLIENTS, getWorkerNumber } from '../../model/protocol/addresses.ts';
 import {

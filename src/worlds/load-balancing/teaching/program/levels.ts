@@ -1,9 +1,9 @@
-import { createAddress } from '../../../../simulation/kernel/addresses.ts';
-import type { ParamOverrides } from '../../../../simulation/kernel/types.ts';
-import type { ScenarioEntry } from '../../../../simulation/scenarios/types.ts';
-import { createFreePlay } from '../../../shared/programs/freePlay.ts';
-import { around } from '../../../shared/programs/levelHelpers.ts';
-import type { Level } from '../../../shared/programs/program.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { ParamOverrides } from '#engine/simulation/kernel/types.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { createFreePlay } from '../../../common/programs/freePlay.ts';
+import { around } from '../../../common/programs/levelHelpers.ts';
+import type { Level } from '../../../common/programs/program.ts';
 import type { Distribution } from '../../model/types.ts';
 import { allWorkersShareRush, noClientTimesOut, succeedAtLeast } from './checks.ts';
 import {

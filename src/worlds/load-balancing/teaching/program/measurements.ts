@@ -1,9 +1,9 @@
-import type { RecordedRun } from '../../../../narration/runHistory.ts';
-import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Address, Micros, TraceEntry } from '../../../../simulation/kernel/types.ts';
-import type { CallOutcome, PendingCall } from '../../../../simulation/programs/protocol.ts';
-import { listEntries } from '../../../shared/programs/levelHelpers.ts';
+import type { RecordedRun } from '#engine/narration/runHistory.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address, Micros, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { CallOutcome, PendingCall } from '#engine/simulation/programs/protocol.ts';
+import { listEntries } from '../../../common/programs/levelHelpers.ts';
 import { DISPATCHER } from '../../model/protocol/addresses.ts';
 import type { Distribution } from '../../model/types.ts';
 

@@ -1,5 +1,5 @@
-import { formatCounted } from '../../../../format/format.ts';
-import { formatList } from '../../../../utils/text.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { formatList } from '#common/utils/text.ts';
 import { countCalls, countMisses, countRepeated, listJobs, type Run, sumCalls } from './measurements.ts';
 
 /** Says how the load balancer finds out about a fault, what it does then, and what its clients notice. */

@@ -1,4 +1,4 @@
-import type { Program } from '../../../shared/programs/program.ts';
+import type { Program } from '../../../common/programs/program.ts';
 import type { Distribution } from '../../model/types.ts';
 import { balancerDriver, isIdle } from './driver.ts';
 import { freePlay, levels } from './levels.ts';

@@ -1,4 +1,4 @@
-import type { Step } from '../../../../curriculum/step.ts';
+import type { Step } from '#engine/curriculum/step.ts';
 import type { DistributionPresetId } from '../../library/index.ts';
 
 export const discuss: readonly Step<DistributionPresetId>[] = [

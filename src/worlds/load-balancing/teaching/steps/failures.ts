@@ -1,4 +1,4 @@
-import type { RunStep, Step } from '../../../../curriculum/step.ts';
+import type { RunStep, Step } from '#engine/curriculum/step.ts';
 import type { DistributionPresetId } from '../../library/index.ts';
 import { avoidABrokenWorker } from '../choices.ts';
 import { tuneTheChecks } from '../goals.ts';

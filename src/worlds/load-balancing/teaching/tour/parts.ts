@@ -1,10 +1,10 @@
-import { formatCounted } from '../../../../format/format.ts';
-import { getItemHue } from '../../../../scene/parts/hue.ts';
-import type { MessageAppearance } from '../../../../scene/scene.ts';
-import type { LayoutGroup, SceneDescription } from '../../../../scene/sceneDescription.ts';
-import { type LaneWorkerProps, laneWorker } from '../../../../scene/shapes/laneWorker.ts';
-import { hideParts } from '../../../../tours/hideParts.ts';
-import type { Instant } from '../../../../tours/tour.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { getItemHue } from '#engine/scene/parts/hue.ts';
+import type { MessageAppearance } from '#engine/scene/scene.ts';
+import type { LayoutGroup, SceneDescription } from '#engine/scene/sceneDescription.ts';
+import { type LaneWorkerProps, laneWorker } from '#engine/scene/shapes/laneWorker.ts';
+import { hideParts } from '#engine/tours/hideParts.ts';
+import type { Instant } from '#engine/tours/tour.ts';
 import { distributionTotals } from '../../model/metrics/totals.ts';
 import type { DistributionMessage } from '../../model/protocol/index.ts';
 import type { Distribution } from '../../model/types.ts';

@@ -1,7 +1,7 @@
-import { getProcess, getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address, WorldView } from '../../../../simulation/kernel/types.ts';
-import type { Instant } from '../../../../tours/tour.ts';
-import { sumBy } from '../../../../utils/math.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address, WorldView } from '#engine/simulation/kernel/types.ts';
+import type { Instant } from '#engine/tours/tour.ts';
 import { type DistributionTotals, distributionTotals } from '../../model/metrics/totals.ts';
 import { DISPATCHER, getWorkerNumber } from '../../model/protocol/index.ts';
 import type { Distribution } from '../../model/types.ts';

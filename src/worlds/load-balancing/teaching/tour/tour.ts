@@ -1,7 +1,7 @@
-import type { Address, Command, ParamOverrides } from '../../../../simulation/kernel/types.ts';
-import { setAll, startFrom } from '../../../../tours/start.ts';
-import type { Beat, FromRun, Start, Story, Tap, Tour, Verdict } from '../../../../tours/tour.ts';
-import { capitalize } from '../../../../utils/text.ts';
+import { capitalize } from '#common/utils/text.ts';
+import type { Address, Command, ParamOverrides } from '#engine/simulation/kernel/types.ts';
+import { setAll, startFrom } from '#engine/tours/start.ts';
+import type { Beat, FromRun, Start, Story, Tap, Tour, Verdict } from '#engine/tours/tour.ts';
 import { CLIENTS, DISPATCHER, getWorkerNumber } from '../../model/protocol/index.ts';
 import type { Distribution } from '../../model/types.ts';
 import { catalogue } from '../../play.ts';

@@ -1,5 +1,5 @@
-import type { DropReason } from '../../../../simulation/kernel/trace.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import type { DropReason } from '#engine/simulation/kernel/trace.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 
 /** Where a fact is in the trace: its entry's id and time, and the event that wrote the entry. */
 export type Moment = { readonly id: number; readonly atMicros: Micros; readonly event: number };

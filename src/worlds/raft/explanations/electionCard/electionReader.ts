@@ -1,5 +1,5 @@
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { Configuration } from '../../model/protocol/entry.ts';
 import type { RaftMessage, RaftMessageOf } from '../../model/protocol/messages.ts';
 import { getMajoritySize } from '../../model/protocol/quorum.ts';

@@ -1,7 +1,7 @@
-import { readElapsed } from '../../../../simulation/kernel/processClock.ts';
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import { readElapsed } from '#engine/simulation/kernel/processClock.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { isUpToDate } from '../../model/protocol/log.ts';
 import type { RaftMessageOf } from '../../model/protocol/messages.ts';
 import type { RaftView } from '../../model/types.ts';

@@ -1,5 +1,5 @@
-import type { DropReason } from '../../../../simulation/kernel/trace.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import type { DropReason } from '#engine/simulation/kernel/trace.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { Answer, Moment, Objection, Vote, VoterLine } from './election.ts';
 
 /** The network may duplicate a message, so a line shows the copy that got furthest. */

@@ -1,6 +1,6 @@
-import { HEADROOM } from '../../../../failures/formulas.ts';
-import { formatCount, formatCounted } from '../../../../format/format.ts';
-import { maxOf } from '../../../../utils/math.ts';
+import { formatCount, formatCounted } from '#common/format/format.ts';
+import { maxOf } from '#common/utils/math.ts';
+import { HEADROOM } from '#engine/failures/formulas.ts';
 import type { CatchUp } from '../../model/metrics/catchUps.ts';
 import type { Params } from '../../model/parameters.ts';
 import { getInstalledSnapshots, getStuckFollowers } from '../stuckFollowers.ts';

@@ -1,8 +1,8 @@
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { getActiveFaults, getNetworkRules } from '../../../../narration/timelineQueries.ts';
-import { areConnected } from '../../../../simulation/kernel/network.ts';
-import type { Address, Rule } from '../../../../simulation/kernel/types.ts';
-import { advanceTimeline, type FaultTimeline, NO_FAULTS } from '../../../../simulation/metrics/faultTimeline.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { getActiveFaults, getNetworkRules } from '#engine/narration/timelineQueries.ts';
+import { areConnected } from '#engine/simulation/kernel/network.ts';
+import type { Address, Rule } from '#engine/simulation/kernel/types.ts';
+import { advanceTimeline, type FaultTimeline, NO_FAULTS } from '#engine/simulation/metrics/faultTimeline.ts';
 import { type Configuration, initialConfiguration, isQuorum } from '../../model/protocol/index.ts';
 import type { RaftEvidence } from './types.ts';
 

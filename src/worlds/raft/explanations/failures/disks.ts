@@ -1,6 +1,6 @@
-import { HEADROOM, SECOND_MS, timeoutFor } from '../../../../failures/formulas.ts';
-import { formatExactMs, formatMs } from '../../../../format/duration.ts';
-import { formatCounted } from '../../../../format/format.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { HEADROOM, SECOND_MS, timeoutFor } from '#engine/failures/formulas.ts';
 import type { Params } from '../../model/parameters.ts';
 import { AVAILABILITY_HARMS, WAIT_HARMS } from './harmGroups.ts';
 import { getEndedTenures, getLeaderAt, getSetbackTimes, outnumbersFaults } from './leadership.ts';

@@ -1,9 +1,9 @@
-import { HEADROOM, roundDown, roundUp } from '../../../../failures/formulas.ts';
-import { formatExactMs, formatMs } from '../../../../format/duration.ts';
-import { formatCounted, formatShare } from '../../../../format/format.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import { power } from '../../../../simulation/kernel/mathematics.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { formatCounted, formatShare } from '#common/format/format.ts';
+import { HEADROOM, roundDown, roundUp } from '#engine/failures/formulas.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import { power } from '#engine/simulation/kernel/mathematics.ts';
 import type { Params } from '../../model/parameters.ts';
 import type { RaftTraceEntry } from '../../model/types.ts';
 import { canReach, getPeriodAt, getVoters } from './connectivity.ts';

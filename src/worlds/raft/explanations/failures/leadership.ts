@@ -1,9 +1,9 @@
-import { SILENCING_FAULTS } from '../../../../failures/faults.ts';
-import { HEADROOM } from '../../../../failures/formulas.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { microsToMs } from '../../../../simulation/kernel/time.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { sumBy } from '../../../../utils/math.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { SILENCING_FAULTS } from '#engine/failures/faults.ts';
+import { HEADROOM } from '#engine/failures/formulas.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { cacheByRun, getPeriodAt, getQuorumLosses, getVoters, reachesQuorum } from './connectivity.ts';
 import { getElectionMs, getLongestTimeoutMs } from './timing.ts';
 import type { RaftEvidence, RaftFault } from './types.ts';

@@ -1,11 +1,11 @@
-import { type Fault, SILENCING_FAULTS } from '../../../../failures/faults.ts';
-import { formatMs } from '../../../../format/duration.ts';
-import { formatCounted } from '../../../../format/format.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { formatProcesses } from '../../../../narration/wording.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { maxOf, sumBy } from '../../../../utils/math.ts';
-import { capitalize, formatList } from '../../../../utils/text.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { maxOf, sumBy } from '#common/utils/math.ts';
+import { capitalize, formatList } from '#common/utils/text.ts';
+import { type Fault, SILENCING_FAULTS } from '#engine/failures/faults.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { formatProcesses } from '#engine/narration/wording.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { getMajoritySize } from '../../model/protocol/index.ts';
 import {
   type ClusterPeriod,

@@ -1,10 +1,10 @@
-import { formatProcedure } from '../../../../failures/advice.ts';
-import { HEADROOM, timeoutFor } from '../../../../failures/formulas.ts';
-import { formatExactMs, formatMs } from '../../../../format/duration.ts';
-import { formatCounted, formatShare } from '../../../../format/format.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { log, power } from '../../../../simulation/kernel/mathematics.ts';
-import { areConnected } from '../../../../simulation/kernel/network.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { formatCounted, formatShare } from '#common/format/format.ts';
+import { formatProcedure } from '#engine/failures/advice.ts';
+import { HEADROOM, timeoutFor } from '#engine/failures/formulas.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { log, power } from '#engine/simulation/kernel/mathematics.ts';
+import { areConnected } from '#engine/simulation/kernel/network.ts';
 import type { Params } from '../../model/parameters.ts';
 import { getLargerWindow } from './catchUps.ts';
 import { getPeriodAt } from './connectivity.ts';

@@ -1,8 +1,8 @@
-import { formatNumber } from '../../../../format/format.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import { TRUE_RATE_PPM } from '../../../../simulation/kernel/processClock.ts';
-import { microsToMs } from '../../../../simulation/kernel/time.ts';
+import { formatNumber } from '#common/format/format.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import { TRUE_RATE_PPM } from '#engine/simulation/kernel/processClock.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
 import { type Params, ruleParameters } from '../../model/parameters.ts';
 import { AVAILABILITY_HARMS, LOG_INVARIANTS, RESULT_HARMS } from './harmGroups.ts';
 import { procedures } from './procedures.ts';

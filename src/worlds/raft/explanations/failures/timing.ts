@@ -1,6 +1,6 @@
-import { HEADROOM, roundDown, roundUp, SECOND_MS } from '../../../../failures/formulas.ts';
-import { createAddress } from '../../../../simulation/kernel/addresses.ts';
-import { maxOf } from '../../../../utils/math.ts';
+import { maxOf } from '#common/utils/math.ts';
+import { HEADROOM, roundDown, roundUp, SECOND_MS } from '#engine/failures/formulas.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
 import { getBaseLatencyMs } from '../../model/geography.ts';
 import type { Params } from '../../model/parameters.ts';
 import type { RaftEvidence, RaftFix } from './types.ts';

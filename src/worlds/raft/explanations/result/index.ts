@@ -1,5 +1,5 @@
-import type { ResultFact, WorldFacts } from '../../../../scene/result/fact.ts';
-import type { TraceEntry } from '../../../../simulation/kernel/types.ts';
+import type { ResultFact, WorldFacts } from '#engine/scene/result/fact.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../../model/parameters.ts';
 import type { RaftEntryKind, RaftTraceEntry } from '../../model/types.ts';
 import { getJobFacts } from './jobs.ts';

@@ -1,7 +1,7 @@
-import { FACT_SEVERITY, type ResultFact } from '../../../../scene/result/fact.ts';
-import { formatTimesDone, nameOrCount } from '../../../../scene/result/factText.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
-import { capitalize } from '../../../../utils/text.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { FACT_SEVERITY, type ResultFact } from '#engine/scene/result/fact.ts';
+import { formatTimesDone, nameOrCount } from '#engine/scene/result/factText.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../../model/parameters.ts';
 import type { Result } from '../../model/protocol/index.ts';
 import type { RaftTraceEntry } from '../../model/types.ts';

@@ -1,6 +1,6 @@
-import type { ResultFact } from '../../../../scene/result/fact.ts';
-import { TRUE_RATE_PPM } from '../../../../simulation/kernel/processClock.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import type { ResultFact } from '#engine/scene/result/fact.ts';
+import { TRUE_RATE_PPM } from '#engine/simulation/kernel/processClock.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../../model/parameters.ts';
 import type { RaftTraceEntry } from '../../model/types.ts';
 import { getConfirmation, type Request } from './requests.ts';

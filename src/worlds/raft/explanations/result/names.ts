@@ -1,6 +1,6 @@
-import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { abbreviateAddress } from '../../../shared/picture/laneHelpers.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { abbreviateAddress } from '../../../common/picture/laneHelpers.ts';
 
 export const getName = (address: Address): string => abbreviateAddress('server', address) ?? formatAddress(address);
 

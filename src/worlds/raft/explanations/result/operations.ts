@@ -1,9 +1,9 @@
-import { formatMs } from '../../../../format/duration.ts';
-import { formatCounted } from '../../../../format/format.ts';
-import { createFaultTimeline, findRecovery } from '../../../../narration/timelineQueries.ts';
-import { FACT_SEVERITY, type ResultFact } from '../../../../scene/result/fact.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
-import { capitalize } from '../../../../utils/text.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { createFaultTimeline, findRecovery } from '#engine/narration/timelineQueries.ts';
+import { FACT_SEVERITY, type ResultFact } from '#engine/scene/result/fact.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import { getContinent } from '../../model/geography.ts';
 import type { Params } from '../../model/parameters.ts';
 import type { LogIndex } from '../../model/protocol/entry.ts';

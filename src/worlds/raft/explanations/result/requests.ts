@@ -1,4 +1,4 @@
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import type { LogIndex } from '../../model/protocol/entry.ts';
 import type { Operation } from '../../model/protocol/index.ts';
 import type { RaftTraceEntry } from '../../model/types.ts';

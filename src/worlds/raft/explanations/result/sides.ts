@@ -1,6 +1,6 @@
-import type { ResultFact } from '../../../../scene/result/fact.ts';
-import { createAddress } from '../../../../simulation/kernel/addresses.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import type { ResultFact } from '#engine/scene/result/fact.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../../model/parameters.ts';
 import type { RaftTraceEntry } from '../../model/types.ts';
 

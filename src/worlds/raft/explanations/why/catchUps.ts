@@ -1,7 +1,7 @@
-import { formatCounted } from '../../../../format/format.ts';
-import { findSlowLinks } from '../../../../narration/activeFaults.ts';
-import { cite } from '../../../../narration/runHistory.ts';
-import { timeLink } from '../../../../narration/wording.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { findSlowLinks } from '#engine/narration/activeFaults.ts';
+import { cite } from '#engine/narration/runHistory.ts';
+import { timeLink } from '#engine/narration/wording.ts';
 import type { CatchUp } from '../../model/metrics/catchUps.ts';
 import type { RaftHistory, RaftReason } from '../../model/types.ts';
 import { getInstalledSnapshots } from '../stuckFollowers.ts';

@@ -1,5 +1,5 @@
-import { formatMs } from '../../../../format/duration.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/values.ts';
+import { formatMs } from '#common/format/duration.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/values.ts';
 import type { Term } from '../../model/protocol/entry.ts';
 import type { RaftMessage } from '../../model/protocol/messages.ts';
 import type { RaftHistory, RaftTraceEntry } from '../../model/types.ts';

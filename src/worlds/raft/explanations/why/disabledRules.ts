@@ -1,7 +1,7 @@
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import { formatProcesses, timeLink } from '../../../../narration/wording.ts';
-import type { Address } from '../../../../simulation/kernel/values.ts';
-import { capitalize } from '../../../../utils/text.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import { formatProcesses, timeLink } from '#engine/narration/wording.ts';
+import type { Address } from '#engine/simulation/kernel/values.ts';
 import type { Params } from '../../model/parameters.ts';
 import type { Term } from '../../model/protocol/entry.ts';
 import type { RaftMessage } from '../../model/protocol/messages.ts';

@@ -1,21 +1,16 @@
-import { formatMsPair } from '../../../../format/duration.ts';
-import {
-  findBlockingFault,
-  findProcessFault,
-  getEntryIdAt,
-  getParametersAt,
-} from '../../../../narration/activeFaults.ts';
-import { explainSkew } from '../../../../narration/impediments.ts';
+import { formatMsPair } from '#common/format/duration.ts';
+import { findBlockingFault, findProcessFault, getEntryIdAt, getParametersAt } from '#engine/narration/activeFaults.ts';
+import { explainSkew } from '#engine/narration/impediments.ts';
 import {
   describeImpediments,
   explainSlowMessage,
   explainUnreachable,
   joinSentences,
   unknownCause,
-} from '../../../../narration/lostContact.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import type { Address } from '../../../../simulation/kernel/values.ts';
+} from '#engine/narration/lostContact.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import type { Address } from '#engine/simulation/kernel/values.ts';
 import { getBaseLatencyMs } from '../../model/geography.ts';
 import { getMajoritySize } from '../../model/protocol/quorum.ts';
 import type { RaftHistory, RaftReason, RaftTraceEntry } from '../../model/types.ts';

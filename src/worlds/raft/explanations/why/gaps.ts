@@ -1,5 +1,5 @@
-import type { Micros } from '../../../../simulation/kernel/values.ts';
-import type { Band } from '../../../../simulation/metrics/metric.ts';
+import type { Micros } from '#engine/simulation/kernel/values.ts';
+import type { Band } from '#engine/simulation/metrics/metric.ts';
 import type { RaftHistory } from '../../model/types.ts';
 import { type Elected, type Election, getTerm, hasNoWinner, isVote } from './clusterHistory.ts';
 

@@ -1,16 +1,16 @@
-import { formatExactMs } from '../../../../format/duration.ts';
-import { getEntryIdAt, getParametersAt } from '../../../../narration/activeFaults.ts';
-import { explainSkew } from '../../../../narration/impediments.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import { getEntryIdAt, getParametersAt } from '#engine/narration/activeFaults.ts';
+import { explainSkew } from '#engine/narration/impediments.ts';
 import {
   explainLostMessages,
   explainSlowMessage,
   getPeriodMs,
   type Period,
   unknownCause,
-} from '../../../../narration/lostContact.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import type { Address } from '../../../../simulation/kernel/values.ts';
+} from '#engine/narration/lostContact.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import type { Address } from '#engine/simulation/kernel/values.ts';
 import type { RaftHistory, RaftTraceEntry } from '../../model/types.ts';
 import { type DeliveryEntry, type Election, findLastHeartbeat } from './clusterHistory.ts';
 import { explainBlockedLeader } from './disks.ts';

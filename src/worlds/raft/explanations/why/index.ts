@@ -1,4 +1,4 @@
-import { explainEntry, type Reasons } from '../../../../narration/why.ts';
+import { explainEntry, type Reasons } from '#engine/narration/why.ts';
 import type { ReplicatedQueue } from '../../model/types.ts';
 import { isServer, isVote } from './clusterHistory.ts';
 import { explainElection, explainLeaderElected, explainStepDown } from './elections.ts';

@@ -1,15 +1,10 @@
-import { findProcessFault, getParametersAt } from '../../../../narration/activeFaults.ts';
-import { decidedBy } from '../../../../narration/decidingSettings.ts';
-import {
-  explainSkew,
-  findImpediments,
-  findRoundTripImpediments,
-  type Period,
-} from '../../../../narration/impediments.ts';
-import { describeImpediments, explainDrops, joinSentences, unknownCause } from '../../../../narration/lostContact.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import { capitalize } from '../../../../utils/text.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { findProcessFault, getParametersAt } from '#engine/narration/activeFaults.ts';
+import { decidedBy } from '#engine/narration/decidingSettings.ts';
+import { explainSkew, findImpediments, findRoundTripImpediments, type Period } from '#engine/narration/impediments.ts';
+import { describeImpediments, explainDrops, joinSentences, unknownCause } from '#engine/narration/lostContact.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import { timeLink } from '#engine/narration/wording.ts';
 import type { WorkFact } from '../../model/protocol/facts.ts';
 import type { RaftMessage } from '../../model/protocol/messages.ts';
 import type { RaftHistory, RaftReason, RaftTraceEntry, RequestTraceEntry } from '../../model/types.ts';

@@ -1,4 +1,4 @@
-import type { Address } from '../../../../simulation/kernel/values.ts';
+import type { Address } from '#engine/simulation/kernel/values.ts';
 import type { Entry, LogIndex, Term } from '../../model/protocol/entry.ts';
 import type { RaftMessage } from '../../model/protocol/messages.ts';
 import type { RaftHistory, RaftTraceEntry } from '../../model/types.ts';

@@ -1,8 +1,8 @@
-import { getParametersAt } from '../../../../narration/activeFaults.ts';
-import { explainDrops } from '../../../../narration/lostContact.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import { formatProcesses, timeLink } from '../../../../narration/wording.ts';
-import { capitalize } from '../../../../utils/text.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { getParametersAt } from '#engine/narration/activeFaults.ts';
+import { explainDrops } from '#engine/narration/lostContact.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import { formatProcesses, timeLink } from '#engine/narration/wording.ts';
 import { ruleParameters } from '../../model/parameters.ts';
 import { IS_COMMITTED } from '../../model/protocol/rules.ts';
 import type { RaftHistory, RaftReason, RaftTraceEntry } from '../../model/types.ts';

@@ -1,10 +1,10 @@
-import { type FaultEntry, findFaults, findProcessFault } from '../../../../narration/activeFaults.ts';
-import { describeImpediments, explainTotalLoss, joinSentences } from '../../../../narration/lostContact.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import type { PartialReason } from '../../../../narration/why.ts';
-import { formatProcesses, timeLink } from '../../../../narration/wording.ts';
-import type { Address } from '../../../../simulation/kernel/values.ts';
-import { capitalize, uncapitalize } from '../../../../utils/text.ts';
+import { capitalize, uncapitalize } from '#common/utils/text.ts';
+import { type FaultEntry, findFaults, findProcessFault } from '#engine/narration/activeFaults.ts';
+import { describeImpediments, explainTotalLoss, joinSentences } from '#engine/narration/lostContact.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import type { PartialReason } from '#engine/narration/why.ts';
+import { formatProcesses, timeLink } from '#engine/narration/wording.ts';
+import type { Address } from '#engine/simulation/kernel/values.ts';
 import { getMajoritySize } from '../../model/protocol/quorum.ts';
 import type { RaftHistory, ReplicatedQueue } from '../../model/types.ts';
 import { isServer } from './clusterHistory.ts';

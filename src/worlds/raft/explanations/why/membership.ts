@@ -1,7 +1,7 @@
-import { findFault, findProcessFault } from '../../../../narration/activeFaults.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import { formatProcesses } from '../../../../narration/wording.ts';
-import type { Address } from '../../../../simulation/kernel/values.ts';
+import { findFault, findProcessFault } from '#engine/narration/activeFaults.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import { formatProcesses } from '#engine/narration/wording.ts';
+import type { Address } from '#engine/simulation/kernel/values.ts';
 import type { RaftHistory, RaftTraceEntry } from '../../model/types.ts';
 import { getTerm } from './clusterHistory.ts';
 import { findLogEntry } from './logHistory.ts';

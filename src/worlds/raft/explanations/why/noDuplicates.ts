@@ -1,6 +1,6 @@
-import { cite, type RunHistory } from '../../../../narration/runHistory.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import { type NoDuplicatesReason, toNoDuplicatesReason } from '../../../shared/explanations/noDuplicates.ts';
+import { cite, type RunHistory } from '#engine/narration/runHistory.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import { type NoDuplicatesReason, toNoDuplicatesReason } from '../../../common/explanations/noDuplicates.ts';
 import type { ReplicatedQueue } from '../../model/types.ts';
 
 /** Undefined unless an idempotency key has caught a repeated job. */

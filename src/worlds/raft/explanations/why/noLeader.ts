@@ -1,17 +1,12 @@
-import { findFault, findProcessFault, getEntryIdAt, getParametersAt } from '../../../../narration/activeFaults.ts';
-import { decidedBy } from '../../../../narration/decidingSettings.ts';
-import {
-  describeImpediments,
-  explainTotalLoss,
-  joinSentences,
-  unknownCause,
-} from '../../../../narration/lostContact.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import type { PartialReason } from '../../../../narration/why.ts';
-import { formatProcesses, timeLink } from '../../../../narration/wording.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/values.ts';
-import { capitalize } from '../../../../utils/text.ts';
-import { findRaisedDelay } from '../../../shared/explanations/jobImpediments.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { findFault, findProcessFault, getEntryIdAt, getParametersAt } from '#engine/narration/activeFaults.ts';
+import { decidedBy } from '#engine/narration/decidingSettings.ts';
+import { describeImpediments, explainTotalLoss, joinSentences, unknownCause } from '#engine/narration/lostContact.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import type { PartialReason } from '#engine/narration/why.ts';
+import { formatProcesses, timeLink } from '#engine/narration/wording.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/values.ts';
+import { findRaisedDelay } from '../../../common/explanations/jobImpediments.ts';
 import type { RaftHistory, RaftReason, RaftTraceEntry, ReplicatedQueue } from '../../model/types.ts';
 import {
   type Election,

@@ -1,7 +1,7 @@
-import { findOnset } from '../../../../narration/onset.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import type { Micros, TraceEntry } from '../../../../simulation/kernel/types.ts';
-import { uncapitalize } from '../../../../utils/text.ts';
+import { uncapitalize } from '#common/utils/text.ts';
+import { findOnset } from '#engine/narration/onset.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import type { Micros, TraceEntry } from '#engine/simulation/kernel/types.ts';
 import type { RaftHistory } from '../../model/types.ts';
 import { isServer } from './clusterHistory.ts';
 import { hasMajority } from './membership.ts';

@@ -1,11 +1,6 @@
-import { getEntryIdAt } from '../../../../narration/activeFaults.ts';
-import {
-  explainSkew,
-  findRoundTripImpediments,
-  type Impediment,
-  type Period,
-} from '../../../../narration/impediments.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/values.ts';
+import { getEntryIdAt } from '#engine/narration/activeFaults.ts';
+import { explainSkew, findRoundTripImpediments, type Impediment, type Period } from '#engine/narration/impediments.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/values.ts';
 import type { RaftHistory } from '../../model/types.ts';
 import { type Election, getDeliveries, isVote } from './clusterHistory.ts';
 import { findDiskFaults } from './disks.ts';

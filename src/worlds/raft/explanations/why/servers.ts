@@ -1,8 +1,8 @@
-import { findProcessFault, getEntryIdAt } from '../../../../narration/activeFaults.ts';
-import { decidedBy } from '../../../../narration/decidingSettings.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/values.ts';
+import { findProcessFault, getEntryIdAt } from '#engine/narration/activeFaults.ts';
+import { decidedBy } from '#engine/narration/decidingSettings.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/values.ts';
 import type { RaftHistory, RaftReason } from '../../model/types.ts';
 import { getStuckFollowers } from '../stuckFollowers.ts';
 import { explainStuckFollower } from './catchUps.ts';

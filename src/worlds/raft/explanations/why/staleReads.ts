@@ -1,7 +1,7 @@
-import { findNetworkFault, getClock, getParametersAt } from '../../../../narration/activeFaults.ts';
-import { decidedBy } from '../../../../narration/decidingSettings.ts';
-import { cite } from '../../../../narration/runHistory.ts';
-import { capitalize } from '../../../../utils/text.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { findNetworkFault, getClock, getParametersAt } from '#engine/narration/activeFaults.ts';
+import { decidedBy } from '#engine/narration/decidingSettings.ts';
+import { cite } from '#engine/narration/runHistory.ts';
 import type { Operation } from '../../model/protocol/operations.ts';
 import type { RaftHistory, RaftReason } from '../../model/types.ts';
 import { findMissedWrite, findOperation, getKey, getReturnedValue, getWrittenValue } from '../requests.ts';

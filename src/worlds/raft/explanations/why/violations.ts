@@ -1,6 +1,6 @@
-import { getParametersAt } from '../../../../narration/activeFaults.ts';
-import { cite, type ExplanationSentence, type RecordedViolation } from '../../../../narration/runHistory.ts';
-import { timeLink } from '../../../../narration/wording.ts';
+import { getParametersAt } from '#engine/narration/activeFaults.ts';
+import { cite, type ExplanationSentence, type RecordedViolation } from '#engine/narration/runHistory.ts';
+import { timeLink } from '#engine/narration/wording.ts';
 import { MAY_BREAK } from '../../model/mayBreak.ts';
 import { ruleParameters } from '../../model/parameters.ts';
 import type { RaftHistory, RaftReason, RaftTraceEntry } from '../../model/types.ts';

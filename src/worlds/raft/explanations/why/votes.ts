@@ -1,7 +1,7 @@
-import { getClock, getParametersAt } from '../../../../narration/activeFaults.ts';
-import { unknownCause } from '../../../../narration/lostContact.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import type { Address } from '../../../../simulation/kernel/values.ts';
+import { getClock, getParametersAt } from '#engine/narration/activeFaults.ts';
+import { unknownCause } from '#engine/narration/lostContact.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import type { Address } from '#engine/simulation/kernel/values.ts';
 import { CAST_VOTE, GRANT_VOTE } from '../../model/protocol/rules.ts';
 import type { RaftHistory, RaftReason, RaftTraceEntry } from '../../model/types.ts';
 import { findLastHeartbeat, findLeadership, formatElapsed, getTerm, hasCustomRule, isVote } from './clusterHistory.ts';

@@ -1,7 +1,7 @@
-import { formatMs } from '../../../../format/duration.ts';
-import { findArrival } from '../../../../narration/impediments.ts';
-import { joinSentences } from '../../../../narration/lostContact.ts';
-import { cite } from '../../../../narration/runHistory.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { findArrival } from '#engine/narration/impediments.ts';
+import { joinSentences } from '#engine/narration/lostContact.ts';
+import { cite } from '#engine/narration/runHistory.ts';
 import {
   type Backlog,
   findStoppedWait,
@@ -14,11 +14,11 @@ import {
   type MeterQuestion,
   type Wait,
   waitsFor,
-} from '../../../../narration/waits.ts';
-import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import type { Band } from '../../../../simulation/metrics/metric.ts';
-import { findStoppedWorker, toBusyWorker } from '../../../shared/explanations/jobWaits.ts';
+} from '#engine/narration/waits.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import type { Band } from '#engine/simulation/metrics/metric.ts';
+import { findStoppedWorker, toBusyWorker } from '../../../common/explanations/jobWaits.ts';
 import {
   type ClientOperation,
   findSlowestOperation,

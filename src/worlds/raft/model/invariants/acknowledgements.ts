@@ -1,5 +1,5 @@
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import { emptySmallMap } from '../../../../simulation/kernel/smallMap.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import { emptySmallMap } from '#engine/simulation/kernel/smallMap.ts';
 import { getPeers, matches, type Server, termAt } from '../protocol/index.ts';
 import type { RaftTraceEntry, RaftView } from '../types.ts';
 import {

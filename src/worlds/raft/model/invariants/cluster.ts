@@ -1,4 +1,4 @@
-import type { Checker } from '../../../../simulation/invariants/checker.ts';
+import type { Checker } from '#engine/simulation/invariants/checker.ts';
 import type { ReplicatedQueue } from '../types.ts';
 import { CHECKED_KINDS, checkRaftEvent } from './checkRaftEvent.ts';
 import { EMPTY_RAFT_HISTORY, type RaftInvariantHistory } from './history.ts';

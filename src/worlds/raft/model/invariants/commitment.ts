@@ -1,5 +1,5 @@
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { type Configuration, type Entry, entryAt, isQuorum, matches, termAt } from '../protocol/index.ts';
 import type { RaftView } from '../types.ts';
 import { checkHasCommitted } from './elections.ts';

@@ -1,9 +1,9 @@
-import { type ChunkedVector, emptyVector } from '../../../../simulation/kernel/chunkedVector.ts';
-import type { MutableCopy } from '../../../../simulation/kernel/mutableCopy.ts';
-import { emptyMap, type PersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
-import { emptySmallMap, type SmallMap } from '../../../../simulation/kernel/smallMap.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
-import { capitalize } from '../../../../utils/text.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { type ChunkedVector, emptyVector } from '#engine/simulation/kernel/chunkedVector.ts';
+import type { MutableCopy } from '#engine/simulation/kernel/mutableCopy.ts';
+import { emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
+import { emptySmallMap, type SmallMap } from '#engine/simulation/kernel/smallMap.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import type { Configuration, Entry, LogIndex, RaftDisk, Server, Term } from '../protocol/index.ts';
 import type { RaftTraceEntry, RaftView } from '../types.ts';
 

@@ -1,4 +1,4 @@
-import type { Checker } from '../../../../simulation/invariants/checker.ts';
+import type { Checker } from '#engine/simulation/invariants/checker.ts';
 import { clusterCheckers } from './cluster.ts';
 import { linearizable } from './linearizable.ts';
 import { leaderUndisturbed, leaderWithin } from './liveness.ts';

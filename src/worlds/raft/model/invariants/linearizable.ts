@@ -1,4 +1,4 @@
-import type { Checker, Verdict, ViolationWindow } from '../../../../simulation/invariants/checker.ts';
+import type { Checker, Verdict, ViolationWindow } from '#engine/simulation/invariants/checker.ts';
 import {
   abandon,
   complete,
@@ -10,7 +10,7 @@ import {
   type OperationHistory,
   openOperations,
   startHistory,
-} from '../../../../simulation/invariants/linearizability/index.ts';
+} from '#engine/simulation/invariants/linearizability/index.ts';
 import type { Operation, Result } from '../protocol/index.ts';
 import { EMPTY_REGISTER_HISTORY, type RegisterHistory, updateRegisterHistory } from '../registerHistory.ts';
 import type { RaftTraceEntry, ReplicatedQueue } from '../types.ts';

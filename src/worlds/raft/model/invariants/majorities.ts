@@ -1,7 +1,7 @@
-import { areConnected } from '../../../../simulation/kernel/network.ts';
-import { TRUE_RATE_PPM } from '../../../../simulation/kernel/processClock.ts';
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import { areConnected } from '#engine/simulation/kernel/network.ts';
+import { TRUE_RATE_PPM } from '#engine/simulation/kernel/processClock.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { type Configuration, getRunningServer, isQuorum, listServers } from '../protocol/index.ts';
 import type { RaftProcess, RaftView } from '../types.ts';
 

@@ -1,7 +1,7 @@
-import { areConnected } from '../../../../simulation/kernel/network.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
-import type { Metric } from '../../../../simulation/metrics/metric.ts';
-import { count } from '../../../../simulation/metrics/values.ts';
+import { areConnected } from '#engine/simulation/kernel/network.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import type { Metric } from '#engine/simulation/metrics/metric.ts';
+import { count } from '#engine/simulation/metrics/values.ts';
 import { getRunningServer, type LogIndex, type Server } from '../protocol/index.ts';
 import type { RaftTraceEntry, RaftView, ReplicatedQueue } from '../types.ts';
 

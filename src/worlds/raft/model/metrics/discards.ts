@@ -1,6 +1,6 @@
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
-import type { Metric } from '../../../../simulation/metrics/metric.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import type { Metric } from '#engine/simulation/metrics/metric.ts';
 import { type Entry, entriesFrom, type LogIndex } from '../protocol/index.ts';
 import type { RaftTraceEntry, RaftView, ReplicatedQueue } from '../types.ts';
 

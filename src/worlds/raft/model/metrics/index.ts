@@ -1,10 +1,10 @@
-import { compareAddresses, formatAddress, parseAddress } from '../../../../simulation/kernel/addresses.ts';
-import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
-import type { Metric, MetricIdOf } from '../../../../simulation/metrics/metric.ts';
-import { findWindowStart } from '../../../../simulation/metrics/slidingWindow.ts';
-import { count, duration, durationStats } from '../../../../simulation/metrics/values.ts';
-import { maxOf } from '../../../../utils/math.ts';
+import { maxOf } from '#common/utils/math.ts';
+import { compareAddresses, formatAddress, parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { Metric, MetricIdOf } from '#engine/simulation/metrics/metric.ts';
+import { findWindowStart } from '#engine/simulation/metrics/slidingWindow.ts';
+import { count, duration, durationStats } from '#engine/simulation/metrics/values.ts';
 import type { ReplicatedQueue } from '../types.ts';
 import type { getCatchUpValues } from './catchUps.ts';
 import { getReplicatedQueueJobPlaces } from './jobPlaces.ts';

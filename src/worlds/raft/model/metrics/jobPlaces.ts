@@ -1,6 +1,6 @@
-import { formatTimes } from '../../../../format/inWords.ts';
-import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import { assignJobLocations, type JobLocation, MAX_LISTED_JOBS } from '../../../../simulation/metrics/jobLocations.ts';
+import { formatTimes } from '#common/format/inWords.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import { assignJobLocations, type JobLocation, MAX_LISTED_JOBS } from '#engine/simulation/metrics/jobLocations.ts';
 import type { Server } from '../protocol/index.ts';
 import type { RaftView } from '../types.ts';
 

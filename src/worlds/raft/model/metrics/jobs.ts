@@ -1,5 +1,5 @@
-import { emptyMap, type PersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
+import { emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
 import { entryAt, queueCounts, type Server } from '../protocol/index.ts';
 import { EMPTY_QUEUE, type JobQueue } from '../protocol/replicatedQueue.ts';
 import type { RaftTraceEntry, RaftView } from '../types.ts';

@@ -1,4 +1,4 @@
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { getRunningServer, isFollowed, listLeaders, listServers, type Term } from '../protocol/index.ts';
 import type { RaftEntryKind, RaftTraceEntry, RaftView } from '../types.ts';
 

@@ -1,4 +1,4 @@
-import { defineCounters } from '../../../../simulation/metrics/counters.ts';
+import { defineCounters } from '#engine/simulation/metrics/counters.ts';
 import type { RaftTraceEntry, ReplicatedQueue } from '../types.ts';
 
 /** Sent messages, by purpose. Most entries are messages, so they have a small table that is cheap to copy. */

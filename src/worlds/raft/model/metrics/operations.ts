@@ -1,8 +1,8 @@
-import { emptyMap, type PersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
-import type { Metric } from '../../../../simulation/metrics/metric.ts';
-import { duration } from '../../../../simulation/metrics/values.ts';
-import { maxOf } from '../../../../utils/math.ts';
+import { maxOf } from '#common/utils/math.ts';
+import { emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import type { Metric } from '#engine/simulation/metrics/metric.ts';
+import { duration } from '#engine/simulation/metrics/values.ts';
 import type { Operation, RequestFact, Result } from '../protocol/index.ts';
 import type { RaftTraceEntry, ReplicatedQueue } from '../types.ts';
 

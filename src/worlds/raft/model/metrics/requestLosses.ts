@@ -1,6 +1,6 @@
-import type { DropReason } from '../../../../simulation/kernel/trace.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import type { Metric } from '../../../../simulation/metrics/metric.ts';
+import type { DropReason } from '#engine/simulation/kernel/trace.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import type { Metric } from '#engine/simulation/metrics/metric.ts';
 import type { ReplicatedQueue } from '../types.ts';
 
 export type RequestLoss = {

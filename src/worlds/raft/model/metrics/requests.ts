@@ -1,11 +1,6 @@
-import { emptyMap, type PersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
-import {
-  addDuration,
-  type Durations,
-  emptyDurations,
-  slideWindow,
-} from '../../../../simulation/metrics/slidingWindow.ts';
+import { emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import { addDuration, type Durations, emptyDurations, slideWindow } from '#engine/simulation/metrics/slidingWindow.ts';
 import type { Operation, Result } from '../protocol/index.ts';
 import type { RaftEntryKind, RequestTraceEntry } from '../types.ts';
 

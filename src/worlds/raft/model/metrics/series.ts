@@ -1,4 +1,4 @@
-import { createSeriesSelector, optionalMicrosToMs } from '../../../../simulation/metrics/series.ts';
+import { createSeriesSelector, optionalMicrosToMs } from '#engine/simulation/metrics/series.ts';
 import { BUCKET_MICROS, type Bucket } from './totals.ts';
 
 /** The chart series. Rates are averaged over 200 ms. */

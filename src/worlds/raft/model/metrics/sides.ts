@@ -1,5 +1,5 @@
-import { findMainSide } from '../../../../simulation/kernel/partitionSides.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import { findMainSide } from '#engine/simulation/kernel/partitionSides.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 
 /** A side of the last partition: `big` is the one with the most servers. */
 export type PartitionSide = 'big' | 'small';

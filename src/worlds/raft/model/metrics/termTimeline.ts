@@ -1,13 +1,13 @@
-import { parseAddress } from '../../../../simulation/kernel/addresses.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import {
   addMoment,
   EMPTY_LEADERSHIP_TIMELINE,
   type LeadershipPeriod,
   type LeadershipTimeline,
   type MomentKind,
-} from '../../../../simulation/metrics/leadershipTimeline.ts';
-import type { Band, Metric } from '../../../../simulation/metrics/metric.ts';
+} from '#engine/simulation/metrics/leadershipTimeline.ts';
+import type { Band, Metric } from '#engine/simulation/metrics/metric.ts';
 import type { RaftEntryKind, RaftTraceEntry, RaftView, ReplicatedQueue } from '../types.ts';
 import { getLeaderStatus, LEADER_CHANGE_KINDS, mayChangeLeader } from './leaderStatus.ts';
 

@@ -1,14 +1,9 @@
-import { type ChunkedVector, emptyVector } from '../../../../simulation/kernel/chunkedVector.ts';
-import { emptyMap, type PersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Address, Fold, Micros } from '../../../../simulation/kernel/types.ts';
-import { defineCounters } from '../../../../simulation/metrics/counters.ts';
-import {
-  addDuration,
-  type Durations,
-  emptyDurations,
-  slideWindow,
-} from '../../../../simulation/metrics/slidingWindow.ts';
+import { type ChunkedVector, emptyVector } from '#engine/simulation/kernel/chunkedVector.ts';
+import { emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address, Fold, Micros } from '#engine/simulation/kernel/types.ts';
+import { defineCounters } from '#engine/simulation/metrics/counters.ts';
+import { addDuration, type Durations, emptyDurations, slideWindow } from '#engine/simulation/metrics/slidingWindow.ts';
 import type { LogIndex, Term } from '../protocol/index.ts';
 import { EMPTY_REGISTER_HISTORY, type RegisterHistory, updateRegisterHistory } from '../registerHistory.ts';
 import type { RaftEntryKind, RaftTraceEntry, RaftView, ReplicatedQueue } from '../types.ts';

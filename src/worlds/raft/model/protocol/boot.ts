@@ -1,4 +1,4 @@
-import type { Micros } from '../../../../simulation/kernel/types.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 import type { RaftEnv } from '../parameters.ts';
 import { EMPTY_LOG } from './log.ts';
 import { configurationIn, initialConfiguration } from './membership.ts';

@@ -1,5 +1,5 @@
-import { SmallMap } from '../../../../simulation/kernel/smallMap.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import { SmallMap } from '#engine/simulation/kernel/smallMap.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { RaftEnv } from '../parameters.ts';
 import { getPeers } from './membership.ts';
 import { type Output, send } from './output.ts';

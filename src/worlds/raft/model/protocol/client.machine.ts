@@ -1,6 +1,6 @@
 import { setup } from 'xstate';
-import { machineProcess } from '../../../../simulation/machines/machineProcess.ts';
-import { type ConfigOf, typedMachine } from '../../../../simulation/machines/typedMachine.ts';
+import { machineProcess } from '#engine/simulation/machines/machineProcess.ts';
+import { type ConfigOf, typedMachine } from '#engine/simulation/machines/typedMachine.ts';
 import * as actions from './client.actions.ts';
 import { type Client, type ClientDisk, type ClientSpec, inspectClient, NEW_CLIENT } from './client.ts';
 import { getRequestCounter, isRegistering } from './requester.ts';

@@ -1,6 +1,6 @@
-import type { MutableCopy } from '../../../../simulation/kernel/mutableCopy.ts';
-import { emptyDeque, type PersistentDeque } from '../../../../simulation/kernel/persistentDeque.ts';
-import type { Address, Json } from '../../../../simulation/kernel/types.ts';
+import type { MutableCopy } from '#engine/simulation/kernel/mutableCopy.ts';
+import { emptyDeque, type PersistentDeque } from '#engine/simulation/kernel/persistentDeque.ts';
+import type { Address, Json } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../parameters.ts';
 import type { RequestFact } from './facts.ts';
 import type { ClientReply, ClientRequest, WorkloadCommand } from './messages.ts';

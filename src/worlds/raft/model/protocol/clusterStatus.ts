@@ -1,5 +1,5 @@
-import { areConnected } from '../../../../simulation/kernel/network.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import { areConnected } from '#engine/simulation/kernel/network.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { RaftView } from '../types.ts';
 import type { Configuration } from './entry.ts';
 import { isVoter } from './membership.ts';

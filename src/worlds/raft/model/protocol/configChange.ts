@@ -1,5 +1,5 @@
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import type { RaftEnv } from '../parameters.ts';
 import { appendEntry } from './append.ts';
 import type { Configuration } from './entry.ts';

@@ -1,5 +1,5 @@
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { askLearnerRule } from '../../../../simulation/machines/ruleHook.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { askLearnerRule } from '#engine/simulation/machines/ruleHook.ts';
 import type { RaftEnv } from '../parameters.ts';
 import { isUpToDate } from './log.ts';
 import { configurationIn, initialConfiguration, isVoter, otherVoters } from './membership.ts';

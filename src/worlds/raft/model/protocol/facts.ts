@@ -1,4 +1,4 @@
-import type { Address, Json } from '../../../../simulation/kernel/types.ts';
+import type { Address, Json } from '#engine/simulation/kernel/types.ts';
 import type { Entry, LogIndex, Term } from './entry.ts';
 import type { Operation, Result } from './operations.ts';
 

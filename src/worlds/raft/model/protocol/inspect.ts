@@ -1,4 +1,4 @@
-import type { Json } from '../../../../simulation/kernel/types.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
 import type { Configuration, Entry } from './entry.ts';
 import { entriesFrom } from './log.ts';
 import type { Leadership, Server } from './server.ts';

@@ -1,6 +1,6 @@
-import { emptySmallMap } from '../../../../simulation/kernel/smallMap.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import { emptySmallMap } from '#engine/simulation/kernel/smallMap.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { RaftEnv } from '../parameters.ts';
 import { appendEntry } from './append.ts';
 import { broadcastAppend, createProgressMap, sendAppend } from './broadcast.ts';

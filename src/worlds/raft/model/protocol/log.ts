@@ -1,6 +1,6 @@
-import { type ChunkedVector, emptyVector } from '../../../../simulation/kernel/chunkedVector.ts';
-import { invariant } from '../../../../simulation/kernel/invariant.ts';
-import type { MutableCopy } from '../../../../simulation/kernel/mutableCopy.ts';
+import { type ChunkedVector, emptyVector } from '#engine/simulation/kernel/chunkedVector.ts';
+import { invariant } from '#engine/simulation/kernel/invariant.ts';
+import type { MutableCopy } from '#engine/simulation/kernel/mutableCopy.ts';
 import type { Entry, LogIndex, Term } from './entry.ts';
 
 /**

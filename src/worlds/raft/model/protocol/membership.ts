@@ -1,5 +1,5 @@
-import { createAddress, parseAddress } from '../../../../simulation/kernel/addresses.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import { createAddress, parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../parameters.ts';
 import type { Configuration, LogIndex } from './entry.ts';
 import { entryAt, type Log } from './log.ts';

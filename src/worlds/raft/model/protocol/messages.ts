@@ -1,4 +1,4 @@
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import type { Configuration, Entry, LogIndex, Term } from './entry.ts';
 import type { Operation, Result } from './operations.ts';
 import type { SnapshotRow } from './snapshotRows.ts';

@@ -1,4 +1,4 @@
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 
 /** A request to the replicated state: to its work queue, or to its small key-value store. */
 export type Operation =

@@ -1,5 +1,5 @@
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import type { ResultOf } from '../../../../simulation/machines/typedMachine.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import type { ResultOf } from '#engine/simulation/machines/typedMachine.ts';
 import type { RaftEnv } from '../parameters.ts';
 import type { ServerFact } from './facts.ts';
 import type { Draft, Server, ServerEffect, ServerMessage, ServerSpec } from './server.ts';

@@ -1,4 +1,4 @@
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { Configuration, LogIndex } from './entry.ts';
 
 /** How many of `count` are a majority: more than half. */

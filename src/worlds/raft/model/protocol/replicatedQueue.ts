@@ -1,9 +1,9 @@
-import { type ChunkedVector, emptyVector } from '../../../../simulation/kernel/chunkedVector.ts';
-import type { MutableCopy } from '../../../../simulation/kernel/mutableCopy.ts';
-import { emptyDeque, type PersistentDeque } from '../../../../simulation/kernel/persistentDeque.ts';
-import { emptyMap, type PersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
-import { VISIBILITY_TIMEOUT_REASON } from '../../../shared/model/workItem.ts';
+import { type ChunkedVector, emptyVector } from '#engine/simulation/kernel/chunkedVector.ts';
+import type { MutableCopy } from '#engine/simulation/kernel/mutableCopy.ts';
+import { emptyDeque, type PersistentDeque } from '#engine/simulation/kernel/persistentDeque.ts';
+import { emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import { VISIBILITY_TIMEOUT_REASON } from '../../../common/model/workItem.ts';
 import type { LogIndex } from './entry.ts';
 
 /*

@@ -1,5 +1,5 @@
-import type { MutableCopy } from '../../../../simulation/kernel/mutableCopy.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import type { MutableCopy } from '#engine/simulation/kernel/mutableCopy.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { RaftEnv } from '../parameters.ts';
 import { commitTo } from './apply.ts';
 import { entriesFrom, lastIndexOfTermAtMost, matches, merge, termAt } from './log.ts';

@@ -1,8 +1,8 @@
-import { createAddress, parseAddress } from '../../../../simulation/kernel/addresses.ts';
-import { assertNever } from '../../../../simulation/kernel/invariant.ts';
-import type { MutableCopy } from '../../../../simulation/kernel/mutableCopy.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Address, Effect } from '../../../../simulation/kernel/types.ts';
+import { createAddress, parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import { assertNever } from '#engine/simulation/kernel/invariant.ts';
+import type { MutableCopy } from '#engine/simulation/kernel/mutableCopy.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address, Effect } from '#engine/simulation/kernel/types.ts';
 import type { Params, RaftEnv } from '../parameters.ts';
 import type { RequestFact, UnknownReason } from './facts.ts';
 import type { ClientReply, ClientRequest } from './messages.ts';

@@ -1,5 +1,5 @@
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { booleanRuleHook, type RuleHook } from '../../../../simulation/machines/ruleHook.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { booleanRuleHook, type RuleHook } from '#engine/simulation/machines/ruleHook.ts';
 import type { LogIndex, Term } from './entry.ts';
 
 /** A candidate requests your vote for a term. A request from an older term is refused before your rule is asked. */

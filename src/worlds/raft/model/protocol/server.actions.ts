@@ -1,4 +1,4 @@
-import type { BaseEvent, EventOf, ResultOf } from '../../../../simulation/machines/typedMachine.ts';
+import type { BaseEvent, EventOf, ResultOf } from '#engine/simulation/machines/typedMachine.ts';
 import { bootServer } from './boot.ts';
 import { advanceCommit } from './commitment.ts';
 import { proposeChange } from './configChange.ts';

@@ -1,6 +1,6 @@
-import type { MutableCopy } from '../../../../simulation/kernel/mutableCopy.ts';
-import type { SmallMap } from '../../../../simulation/kernel/smallMap.ts';
-import type { Address, Effect, Micros } from '../../../../simulation/kernel/types.ts';
+import type { MutableCopy } from '#engine/simulation/kernel/mutableCopy.ts';
+import type { SmallMap } from '#engine/simulation/kernel/smallMap.ts';
+import type { Address, Effect, Micros } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../parameters.ts';
 import type { Configuration, LogIndex, Term } from './entry.ts';
 import type { ServerFact, StepDownReason } from './facts.ts';

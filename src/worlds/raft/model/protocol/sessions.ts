@@ -1,5 +1,5 @@
-import { emptyMap, type PersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import { emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { LogIndex } from './entry.ts';
 import type { Result } from './operations.ts';
 

@@ -1,8 +1,8 @@
-import { createVector } from '../../../../simulation/kernel/chunkedVector.ts';
-import { assertNever } from '../../../../simulation/kernel/invariant.ts';
-import { createDeque } from '../../../../simulation/kernel/persistentDeque.ts';
-import { createPersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import { createVector } from '#engine/simulation/kernel/chunkedVector.ts';
+import { assertNever } from '#engine/simulation/kernel/invariant.ts';
+import { createDeque } from '#engine/simulation/kernel/persistentDeque.ts';
+import { createPersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import type { Result } from './operations.ts';
 import { type DeadLetter, type DoneJob, earliestVisible, type JobInFlight, type QueuedJob } from './replicatedQueue.ts';
 import type { ClientSession, SavedReply } from './sessions.ts';

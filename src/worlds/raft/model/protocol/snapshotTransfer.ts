@@ -1,4 +1,4 @@
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { RaftEnv } from '../parameters.ts';
 import { compact, logAfter, matches } from './log.ts';
 import type { PeerMessage, RaftMessageOf } from './messages.ts';

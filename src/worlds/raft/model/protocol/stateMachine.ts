@@ -1,6 +1,6 @@
-import { assertNever } from '../../../../simulation/kernel/invariant.ts';
-import { emptyMap, type PersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
-import type { Json } from '../../../../simulation/kernel/types.ts';
+import { assertNever } from '#engine/simulation/kernel/invariant.ts';
+import { emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
 import type { LogIndex } from './entry.ts';
 import type { ClientCommand, Operation, Result } from './operations.ts';
 import {

@@ -1,4 +1,4 @@
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { RaftEnv } from '../parameters.ts';
 import type { Output } from './output.ts';
 import { type Draft, editDisk, type Server } from './server.ts';

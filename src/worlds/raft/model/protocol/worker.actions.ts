@@ -1,7 +1,7 @@
-import type { MutableCopy } from '../../../../simulation/kernel/mutableCopy.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { BaseEvent, EventOf, ResultOf } from '../../../../simulation/machines/typedMachine.ts';
-import { attemptFails, TRANSIENT_REASON } from '../../../shared/model/workItem.ts';
+import type { MutableCopy } from '#engine/simulation/kernel/mutableCopy.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { BaseEvent, EventOf, ResultOf } from '#engine/simulation/machines/typedMachine.ts';
+import { attemptFails, TRANSIENT_REASON } from '../../../common/model/workItem.ts';
 import type { RaftEnv } from '../parameters.ts';
 import type { Operation } from './operations.ts';
 import {

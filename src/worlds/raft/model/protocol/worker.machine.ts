@@ -1,6 +1,6 @@
 import { setup } from 'xstate';
-import { machineProcess } from '../../../../simulation/machines/machineProcess.ts';
-import { type ConfigOf, typedMachine } from '../../../../simulation/machines/typedMachine.ts';
+import { machineProcess } from '#engine/simulation/machines/machineProcess.ts';
+import { type ConfigOf, typedMachine } from '#engine/simulation/machines/typedMachine.ts';
 import { getRequestCounter } from './requester.ts';
 import * as actions from './worker.actions.ts';
 import { NEW_WORKER, type RaftWorker, type WorkerSpec } from './worker.ts';

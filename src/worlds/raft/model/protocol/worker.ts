@@ -1,4 +1,4 @@
-import type { MutableCopy } from '../../../../simulation/kernel/mutableCopy.ts';
+import type { MutableCopy } from '#engine/simulation/kernel/mutableCopy.ts';
 import type { Params } from '../parameters.ts';
 import type { RequestFact, WorkFact } from './facts.ts';
 import type { ClientReply, ClientRequest } from './messages.ts';

@@ -1,11 +1,11 @@
-import { fitsFullText } from '../../../../scene/arranging.ts';
-import { MIN_FONT_PX } from '../../../../scene/painter.ts';
-import { getPartitionSides, type PartitionGroup, type Sides } from '../../../../scene/partitionGroups.ts';
-import { type Box, divideBox } from '../../../../scene/parts/box.ts';
-import { type LabelSize, placeRings } from '../../../../scene/ring.ts';
-import type { LayoutGroup, Placement, ShapeSize } from '../../../../scene/sceneDescription.ts';
-import { type DiscProps, valueDisc } from '../../../../scene/shapes/disc.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import { fitsFullText } from '#engine/scene/arranging.ts';
+import { MIN_FONT_PX } from '#engine/scene/painter.ts';
+import { getPartitionSides, type PartitionGroup, type Sides } from '#engine/scene/partitionGroups.ts';
+import { type Box, divideBox } from '#engine/scene/parts/box.ts';
+import { type LabelSize, placeRings } from '#engine/scene/ring.ts';
+import type { LayoutGroup, Placement, ShapeSize } from '#engine/scene/sceneDescription.ts';
+import { type DiscProps, valueDisc } from '#engine/scene/shapes/disc.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { RaftView, ReplicatedQueue } from '../../model/types.ts';
 import type { Context } from './requestRows.ts';
 

@@ -1,8 +1,8 @@
-import { formatCounted } from '../../../../format/format.ts';
-import { valueDisc } from '../../../../scene/shapes/disc.ts';
-import { type OutcomeRow, requestList, selectRows } from '../../../../scene/shapes/requestList.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { getAddressesOfKind } from '../../../shared/picture/sceneHelpers.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { valueDisc } from '#engine/scene/shapes/disc.ts';
+import { type OutcomeRow, requestList, selectRows } from '#engine/scene/shapes/requestList.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { getAddressesOfKind } from '../../../common/picture/sceneHelpers.ts';
 import { findClientSubject } from '../../explanations/clientSubject.ts';
 import type { RaftView } from '../../model/types.ts';
 import { getAlbumProps, getQueueProps, getWorkerProps } from './jobProps.ts';

@@ -1,17 +1,17 @@
-import { getStatusLabel, getStatusTone } from '../../../../scene/faults.ts';
-import type { JobAppearance } from '../../../../scene/scene.ts';
-import type { AnnotatedAlbumProps } from '../../../../scene/shapes/annotatedAlbum.ts';
-import type { OutcomeRow } from '../../../../scene/shapes/requestList.ts';
-import type { WorkerProps } from '../../../../scene/shapes/worker.ts';
-import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import { getStatusLabel, getStatusTone } from '#engine/scene/faults.ts';
+import type { JobAppearance } from '#engine/scene/scene.ts';
+import type { AnnotatedAlbumProps } from '#engine/scene/shapes/annotatedAlbum.ts';
+import type { OutcomeRow } from '#engine/scene/shapes/requestList.ts';
+import type { WorkerProps } from '#engine/scene/shapes/worker.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import {
   abridgeQueue,
   getAddressesOfKind,
   getTimerProgress,
   MAX_SHOWN_JOBS,
-} from '../../../shared/picture/sceneHelpers.ts';
+} from '../../../common/picture/sceneHelpers.ts';
 import type { ClientOperation } from '../../model/metrics/operations.ts';
 import type { JobQueue } from '../../model/protocol/replicatedQueue.ts';
 import { getShortName } from '../servers.ts';

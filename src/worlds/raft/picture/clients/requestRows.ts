@@ -1,10 +1,10 @@
-import { formatCounted } from '../../../../format/format.ts';
-import type { SceneContext } from '../../../../scene/sceneDescription.ts';
-import type { OutcomeRow } from '../../../../scene/shapes/requestList.ts';
-import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import { microsToMs } from '../../../../simulation/kernel/time.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import { formatCounted } from '#common/format/format.ts';
+import type { SceneContext } from '#engine/scene/sceneDescription.ts';
+import type { OutcomeRow } from '#engine/scene/shapes/requestList.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { type ClientOperation, type RecentOperations, recentOperations } from '../../model/metrics/operations.ts';
 import { type RequestLoss, requestLosses } from '../../model/metrics/requestLosses.ts';
 import { type ReplicatedQueueTotals, replicatedQueueTotals } from '../../model/metrics/totals.ts';

@@ -1,4 +1,4 @@
-import { findDetour, pointOnQuadratic, quadraticCurve } from '../../../../scene/detour.ts';
+import { findDetour, pointOnQuadratic, quadraticCurve } from '#engine/scene/detour.ts';
 import {
   type Box,
   centredBox,
@@ -9,10 +9,10 @@ import {
   lerp,
   type Point,
   union,
-} from '../../../../scene/parts/box.ts';
-import type { Curve, MessageRoute } from '../../../../scene/sceneDescription.ts';
-import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+} from '#engine/scene/parts/box.ts';
+import type { Curve, MessageRoute } from '#engine/scene/sceneDescription.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { getHomeServer } from '../../model/protocol/requester.ts';
 import type { RaftView } from '../../model/types.ts';
 import type { Cluster } from './cluster.ts';

@@ -1,10 +1,10 @@
-import { formatMs } from '../../../../format/duration.ts';
-import { formatCounted } from '../../../../format/format.ts';
-import { inWords } from '../../../../format/inWords.ts';
-import { areConnected } from '../../../../simulation/kernel/network.ts';
-import { microsToMs } from '../../../../simulation/kernel/time.ts';
-import type { Address, EntryOf } from '../../../../simulation/kernel/types.ts';
-import { maxOf } from '../../../../utils/math.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { inWords } from '#common/format/inWords.ts';
+import { maxOf } from '#common/utils/math.ts';
+import { areConnected } from '#engine/simulation/kernel/network.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import type { Address, EntryOf } from '#engine/simulation/kernel/types.ts';
 import {
   type Dare,
   type DareMoment,
@@ -13,7 +13,7 @@ import {
   needMore,
   needNo,
   typedConditions,
-} from '../../../shared/picture/dare.ts';
+} from '../../../common/picture/dare.ts';
 import type { ReplicatedQueueMetricId } from '../../model/metrics/index.ts';
 import { getLeaderStatus } from '../../model/metrics/leaderStatus.ts';
 import { canDecide, listMembers } from '../../model/protocol/clusterStatus.ts';

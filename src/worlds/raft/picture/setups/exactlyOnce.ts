@@ -1,8 +1,8 @@
-import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import { fixSwitch } from '../../../../simulation/scenarios/fixRows.ts';
-import { total, withRareHarms } from '../../../shared/picture/outcome.ts';
-import { findButton, lossSlider } from '../../../shared/picture/playgroundControls.ts';
-import type { PlaygroundButton, Setup } from '../../../shared/picture/setup.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import { fixSwitch } from '#engine/simulation/scenarios/fixRows.ts';
+import { total, withRareHarms } from '../../../common/picture/outcome.ts';
+import { findButton, lossSlider } from '../../../common/picture/playgroundControls.ts';
+import type { PlaygroundButton, Setup } from '../../../common/picture/setup.ts';
 import type { ReplicatedQueueMetricId } from '../../model/metrics/index.ts';
 import type { ReplicatedQueue } from '../../model/types.ts';
 import { replicatedQueueActions } from '../../model/userActions.ts';

@@ -1,8 +1,8 @@
-import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import { sumBy } from '../../../../utils/math.ts';
-import { fromEntries, leftoversOf } from '../../../shared/picture/leftovers.ts';
-import { formatGap, formatSeconds, getLeaderlessMs, type Outcome, total } from '../../../shared/picture/outcome.ts';
-import type { PlaygroundMoment } from '../../../shared/picture/playground.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import { fromEntries, leftoversOf } from '../../../common/picture/leftovers.ts';
+import { formatGap, formatSeconds, getLeaderlessMs, type Outcome, total } from '../../../common/picture/outcome.ts';
+import type { PlaygroundMoment } from '../../../common/picture/playground.ts';
 import { getSlowRequestMs } from '../../explanations/harms.ts';
 import { getMaxLatencyMs } from '../../model/geography.ts';
 import type { ReplicatedQueueMetricId } from '../../model/metrics/index.ts';

@@ -1,6 +1,6 @@
-import { total, withRareHarms } from '../../../shared/picture/outcome.ts';
-import { delaySlider, findButton, lossSlider } from '../../../shared/picture/playgroundControls.ts';
-import type { Setup } from '../../../shared/picture/setup.ts';
+import { total, withRareHarms } from '../../../common/picture/outcome.ts';
+import { delaySlider, findButton, lossSlider } from '../../../common/picture/playgroundControls.ts';
+import type { Setup } from '../../../common/picture/setup.ts';
 import type { ReplicatedQueueMetricId } from '../../model/metrics/index.ts';
 import { listMembers } from '../../model/protocol/clusterStatus.ts';
 import type { ReplicatedQueue } from '../../model/types.ts';

@@ -1,6 +1,6 @@
-import type { WorldView } from '../../../../simulation/kernel/types.ts';
-import { type PlaygroundSlider, partitionSlider } from '../../../../simulation/scenarios/sliders.ts';
-import { formatRate } from '../../../shared/picture/playgroundControls.ts';
+import type { WorldView } from '#engine/simulation/kernel/types.ts';
+import { type PlaygroundSlider, partitionSlider } from '#engine/simulation/scenarios/sliders.ts';
+import { formatRate } from '../../../common/picture/playgroundControls.ts';
 import type { ReplicatedQueue } from '../../model/types.ts';
 import { replicatedQueueActions } from '../../model/userActions.ts';
 

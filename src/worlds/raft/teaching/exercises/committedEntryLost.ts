@@ -1,8 +1,8 @@
-import type { CheckFailure } from '../../../../narration/entries.ts';
-import { formatEntryTime, getEntriesOfKind } from '../../../../narration/entries.ts';
-import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
-import { capitalize } from '../../../../utils/text.ts';
-import type { Exercise, ExerciseCheck } from '../../../shared/exercises/exercise.ts';
+import { capitalize } from '#common/utils/text.ts';
+import type { CheckFailure } from '#engine/narration/entries.ts';
+import { formatEntryTime, getEntriesOfKind } from '#engine/narration/entries.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Exercise, ExerciseCheck } from '../../../common/exercises/exercise.ts';
 import type { RaftRun, ReplicatedQueue } from '../../model/types.ts';
 
 /** Finds the first committed entry that a server deleted because a leader did not have it. */

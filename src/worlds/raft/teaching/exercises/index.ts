@@ -1,4 +1,4 @@
-import type { Exercise } from '../../../shared/exercises/exercise.ts';
+import type { Exercise } from '../../../common/exercises/exercise.ts';
 import { grantVote } from './grantVote/index.ts';
 import { isCommitted } from './isCommitted/index.ts';
 

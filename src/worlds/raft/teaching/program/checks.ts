@@ -1,9 +1,9 @@
-import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import { MICROS_PER_SECOND } from '../../../../simulation/kernel/time.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
-import { describeFailedShare, describeWholeWait } from '../../../shared/programs/extent.ts';
-import { listEntries } from '../../../shared/programs/levelHelpers.ts';
-import type { Check } from '../../../shared/programs/program.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import { MICROS_PER_SECOND } from '#engine/simulation/kernel/time.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import { describeFailedShare, describeWholeWait } from '../../../common/programs/extent.ts';
+import { listEntries } from '../../../common/programs/levelHelpers.ts';
+import type { Check } from '../../../common/programs/program.ts';
 import type { RaftRun, ReplicatedQueue } from '../../model/types.ts';
 import {
   describeDuplicate,

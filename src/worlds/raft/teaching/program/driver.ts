@@ -1,8 +1,8 @@
-import { createAddress } from '../../../../simulation/kernel/addresses.ts';
-import { programProcess, readDuration, type Turn } from '../../../../simulation/programs/programProcess.ts';
-import { type PendingCall, ProgramError } from '../../../../simulation/programs/protocol.ts';
-import { isObject } from '../../../../utils/values.ts';
-import { readField, readKnown, update } from '../../../shared/programs/programCalls.ts';
+import { isObject } from '#common/utils/values.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import { programProcess, readDuration, type Turn } from '#engine/simulation/programs/programProcess.ts';
+import { type PendingCall, ProgramError } from '#engine/simulation/programs/protocol.ts';
+import { readField, readKnown, update } from '../../../common/programs/programCalls.ts';
 import type { Params } from '../../model/parameters.ts';
 import { type Client, type ClientDisk, NEW_CLIENT } from '../../model/protocol/client.ts';
 import type { AppFact, RequestFact } from '../../model/protocol/facts.ts';

@@ -1,9 +1,9 @@
-import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
-import { MICROS_PER_SECOND } from '../../../../simulation/kernel/time.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
-import { getDisplayName } from '../../../shared/picture/sceneHelpers.ts';
-import type { CallNote, Harm } from '../../../shared/programs/program.ts';
-import { readField } from '../../../shared/programs/programCalls.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import { MICROS_PER_SECOND } from '#engine/simulation/kernel/time.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import { getDisplayName } from '../../../common/picture/sceneHelpers.ts';
+import type { CallNote, Harm } from '../../../common/programs/program.ts';
+import { readField } from '../../../common/programs/programCalls.ts';
 import type { RaftRun, RaftTraceEntry } from '../../model/types.ts';
 import { type AppRequest, formatRequest, toSubject } from './appRequest.ts';
 import {

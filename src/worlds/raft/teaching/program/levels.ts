@@ -1,8 +1,8 @@
-import { createAddress } from '../../../../simulation/kernel/addresses.ts';
-import type { ParamOverrides } from '../../../../simulation/kernel/types.ts';
-import { createFreePlay } from '../../../shared/programs/freePlay.ts';
-import { around } from '../../../shared/programs/levelHelpers.ts';
-import type { Level } from '../../../shared/programs/program.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { ParamOverrides } from '#engine/simulation/kernel/types.ts';
+import { createFreePlay } from '../../../common/programs/freePlay.ts';
+import { around } from '../../../common/programs/levelHelpers.ts';
+import type { Level } from '../../../common/programs/program.ts';
 import type { RaftScriptEntry, ReplicatedQueue } from '../../model/types.ts';
 import { answeredInTime, confirmedAfterCommit, noDuplicates, readsAreFresh } from './checks.ts';
 import { describeDiscovery, describeFailover, describeKeys, describeReads, describeRecovery } from './patterns.ts';

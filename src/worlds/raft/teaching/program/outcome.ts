@@ -1,10 +1,10 @@
-import { formatRunningSeconds } from '../../../../format/clock.ts';
-import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
-import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { formatList } from '../../../../utils/text.ts';
-import { listEntries } from '../../../shared/programs/levelHelpers.ts';
-import { formatRepeatedJobs } from '../../../shared/programs/repeatedJobs.ts';
+import { formatRunningSeconds } from '#common/format/clock.ts';
+import { formatList } from '#common/utils/text.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { listEntries } from '../../../common/programs/levelHelpers.ts';
+import { formatRepeatedJobs } from '../../../common/programs/repeatedJobs.ts';
 import type { RaftRun } from '../../model/types.ts';
 import { listEffects, readsAreFresh } from './checks.ts';
 

@@ -1,12 +1,12 @@
-import { getPageAddress } from '../../../../failures/pageId.ts';
-import { formatDuration } from '../../../../format/duration.ts';
-import { formatCounted } from '../../../../format/format.ts';
-import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
-import { getDisplayName } from '../../../shared/picture/sceneHelpers.ts';
-import { listEntries } from '../../../shared/programs/levelHelpers.ts';
-import type { Pattern } from '../../../shared/programs/program.ts';
-import { readField } from '../../../shared/programs/programCalls.ts';
+import { formatDuration } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { getPageAddress } from '#engine/failures/pageId.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { getDisplayName } from '../../../common/picture/sceneHelpers.ts';
+import { listEntries } from '../../../common/programs/levelHelpers.ts';
+import type { Pattern } from '../../../common/programs/program.ts';
+import { readField } from '../../../common/programs/programCalls.ts';
 import type { RaftRun } from '../../model/types.ts';
 import {
   type Call,

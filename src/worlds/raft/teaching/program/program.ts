@@ -1,5 +1,5 @@
-import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import type { Program } from '../../../shared/programs/program.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Program } from '../../../common/programs/program.ts';
 import type { RaftView, ReplicatedQueue } from '../../model/types.ts';
 import { clientDriver } from './driver.ts';
 import { freePlay, levels } from './levels.ts';

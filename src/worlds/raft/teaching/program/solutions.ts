@@ -1,4 +1,4 @@
-import { type Answers, edit } from '../../../shared/programs/edits.ts';
+import { type Answers, edit } from '../../../common/programs/edits.ts';
 
 /* Each level's solution and its wrong edits are small changes to the solution before it. */
 

@@ -1,4 +1,4 @@
-import type { Detour, ReadStep } from '../../../../curriculum/step.ts';
+import type { Detour, ReadStep } from '#engine/curriculum/step.ts';
 import type { ReplicatedQueuePresetId } from '../../library/index.ts';
 
 /** A page of text beside a healthy cluster. */

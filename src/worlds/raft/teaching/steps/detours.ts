@@ -1,4 +1,4 @@
-import type { Detour, ReadStep, Step } from '../../../../curriculum/step.ts';
+import type { Detour, ReadStep, Step } from '#engine/curriculum/step.ts';
 import type { ReplicatedQueuePresetId } from '../../library/index.ts';
 
 export const faultSweepSteps: readonly Step<ReplicatedQueuePresetId>[] = [

@@ -1,6 +1,6 @@
-import { withoutLineBreak } from '../../../../curriculum/scenarioValue.ts';
-import type { Step } from '../../../../curriculum/step.ts';
-import { formatMsInWords } from '../../../../format/duration.ts';
+import { formatMsInWords } from '#common/format/duration.ts';
+import { withoutLineBreak } from '#engine/curriculum/scenarioValue.ts';
+import type { Step } from '#engine/curriculum/step.ts';
 import type { ReplicatedQueuePresetId } from '../../library/index.ts';
 import { INTERCONTINENTAL_LATENCY_MS } from '../../model/geography.ts';
 import { operations } from './detours.ts';

@@ -1,5 +1,5 @@
-import { PAIRING_NOTES } from '../../../../curriculum/facilitating.ts';
-import type { Step } from '../../../../curriculum/step.ts';
+import { PAIRING_NOTES } from '#engine/curriculum/facilitating.ts';
+import type { Step } from '#engine/curriculum/step.ts';
 import type { ReplicatedQueuePresetId } from '../../library/index.ts';
 import { electTheShortestLog } from '../goals.ts';
 import { secondExercise, sliderTips } from './detours.ts';

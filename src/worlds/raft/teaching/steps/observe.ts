@@ -1,4 +1,4 @@
-import type { Step } from '../../../../curriculum/step.ts';
+import type { Step } from '#engine/curriculum/step.ts';
 import type { ReplicatedQueuePresetId } from '../../library/index.ts';
 import { electTwoLeaders, stopTheCluster } from '../goals.ts';
 import { faultSweepSteps, logRepair } from './detours.ts';

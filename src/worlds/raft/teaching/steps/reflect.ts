@@ -1,6 +1,6 @@
-import { formatChecklist } from '../../../../curriculum/checklist.ts';
-import type { Check, Step } from '../../../../curriculum/step.ts';
-import { createFixLookup } from '../../../../curriculum/verdict.ts';
+import { formatChecklist } from '#engine/curriculum/checklist.ts';
+import type { Check, Step } from '#engine/curriculum/step.ts';
+import { createFixLookup } from '#engine/curriculum/verdict.ts';
 import { fixTexts } from '../../explanations/failures/fixTexts.ts';
 import type { ReplicatedQueuePresetId } from '../../library/index.ts';
 import { inTheCloud, limits, reading, tradeOffs } from './background.ts';

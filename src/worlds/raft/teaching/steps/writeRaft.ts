@@ -1,4 +1,4 @@
-import type { Detour } from '../../../../curriculum/step.ts';
+import type { Detour } from '#engine/curriculum/step.ts';
 import type { ReplicatedQueuePresetId } from '../../library/index.ts';
 
 export const writeRaft: Detour<ReplicatedQueuePresetId> = {

@@ -1,6 +1,6 @@
-import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
-import type { Instant } from '../../../../tours/tour.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import type { Instant } from '#engine/tours/tour.ts';
 import type { Entry } from '../../model/protocol/index.ts';
 import { entriesFrom, termAt } from '../../model/protocol/log.ts';
 import type { RaftProcess, RaftView } from '../../model/types.ts';

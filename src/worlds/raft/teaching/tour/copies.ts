@@ -1,7 +1,7 @@
-import { createAddress, parseAddress } from '../../../../simulation/kernel/addresses.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Address, Process } from '../../../../simulation/kernel/types.ts';
-import type { World } from '../../../../simulation/scenarios/types.ts';
+import { createAddress, parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address, Process } from '#engine/simulation/kernel/types.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
 
 /*
  * What you'd build without Raft: a client sends its write to every server, and each server applies the writes as they

@@ -1,8 +1,8 @@
-import { type Box, centredBox, distance, getCentre, lerp, type Point } from '../../../../scene/parts/box.ts';
-import type { MessageRoute, Placement } from '../../../../scene/sceneDescription.ts';
-import { parseAddress } from '../../../../simulation/kernel/addresses.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { listPairs } from '../../../../simulation/scenarios/cutPartition.ts';
+import { type Box, centredBox, distance, getCentre, lerp, type Point } from '#engine/scene/parts/box.ts';
+import type { MessageRoute, Placement } from '#engine/scene/sceneDescription.ts';
+import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { listPairs } from '#engine/simulation/scenarios/cutPartition.ts';
 
 /* Every process keeps its place for the whole tour, even when the network splits. The composition is scaled as a whole. */
 

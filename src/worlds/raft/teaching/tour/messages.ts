@@ -1,7 +1,7 @@
-import { getTermHue } from '../../../../scene/parts/hue.ts';
-import type { MessageAppearance } from '../../../../scene/scene.ts';
-import { getProcess, getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import { getTermHue } from '#engine/scene/parts/hue.ts';
+import type { MessageAppearance } from '#engine/scene/scene.ts';
+import { getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { entryAt, matches } from '../../model/protocol/log.ts';
 import type { RaftMessage, RaftMessageOf } from '../../model/protocol/messages.ts';
 import type { RaftView } from '../../model/types.ts';

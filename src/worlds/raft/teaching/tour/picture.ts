@@ -1,17 +1,17 @@
-import { placeOne } from '../../../../scene/arranging.ts';
-import type { Box } from '../../../../scene/parts/box.ts';
-import { getTermHue } from '../../../../scene/parts/hue.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { placeOne } from '#engine/scene/arranging.ts';
+import type { Box } from '#engine/scene/parts/box.ts';
+import { getTermHue } from '#engine/scene/parts/hue.ts';
 import {
   type Arrangement,
   group,
   type NodeDescription,
   type SceneContext,
   type SceneDescription,
-} from '../../../../scene/sceneDescription.ts';
-import { parseAddress } from '../../../../simulation/kernel/addresses.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { capitalize } from '../../../../utils/text.ts';
+} from '#engine/scene/sceneDescription.ts';
+import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { RaftMessage } from '../../model/protocol/messages.ts';
 import type { RaftView } from '../../model/types.ts';
 import { getShortName } from '../../picture/servers.ts';

@@ -1,4 +1,4 @@
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { Cluster, Request, Server } from './cluster.ts';
 
 /* The questions that the beats ask of the cluster. */

@@ -1,6 +1,6 @@
-import type { CaptionContext } from '../../../../narration/captionContext.ts';
-import { type CaptionSentence, createRuleBuilder, Priority, unchanged } from '../../../../narration/captionRule.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import type { CaptionContext } from '#engine/narration/captionContext.ts';
+import { type CaptionSentence, createRuleBuilder, Priority, unchanged } from '#engine/narration/captionRule.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { sendsEmails } from '../../model/parameters.ts';
 import { type RowAccess, type RowHistory, recordAccess } from '../../model/rowAccesses.ts';
 import type { TableName } from '../../model/sql/statement.ts';

@@ -1,5 +1,5 @@
-import type { CaptionRule } from '../../../../narration/captionRule.ts';
-import { createFaultRules } from '../../../../narration/faultCaptions.ts';
+import type { CaptionRule } from '#engine/narration/captionRule.ts';
+import { createFaultRules } from '#engine/narration/faultCaptions.ts';
 import type { SharedState } from '../../model/types.ts';
 import { describeCrash, jobRules } from './jobs.ts';
 import { likeRules } from './likes.ts';

@@ -1,6 +1,6 @@
-import { formatCounted } from '../../../../format/format.ts';
-import { getAddresses } from '../../../../narration/captionContext.ts';
-import { type CaptionSentence, Priority } from '../../../../narration/captionRule.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { getAddresses } from '#engine/narration/captionContext.ts';
+import { type CaptionSentence, Priority } from '#engine/narration/captionRule.ts';
 import { hasReplica, sendsEmails } from '../../model/parameters.ts';
 import type { Entry } from '../../model/types.ts';
 import { findEarlierCommit } from '../likeCommits.ts';

@@ -1,6 +1,6 @@
-import { formatCounted } from '../../../../format/format.ts';
-import { Priority, unchanged } from '../../../../narration/captionRule.ts';
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { Priority, unchanged } from '#engine/narration/captionRule.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
 import { isCounting } from '../../model/parameters.ts';
 import { DATABASE, INITIAL_COUNTER } from '../../model/protocol/constants.ts';
 import { getCommittedLikes } from '../../model/queries.ts';

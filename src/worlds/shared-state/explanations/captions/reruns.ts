@@ -1,5 +1,5 @@
-import { Priority } from '../../../../narration/captionRule.ts';
-import { formatOrdinal } from '../../../../narration/wording.ts';
+import { Priority } from '#engine/narration/captionRule.ts';
+import { formatOrdinal } from '#engine/narration/wording.ts';
 import { hasRestartPolicy, isCounting } from '../../model/parameters.ts';
 import { isAbort } from '../likeCommits.ts';
 import { hasTransactionFunction } from '../vocabulary.ts';

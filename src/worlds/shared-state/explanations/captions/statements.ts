@@ -1,7 +1,7 @@
-import { formatCounted } from '../../../../format/format.ts';
-import { agree } from '../../../../narration/captionContext.ts';
-import { type CaptionSentence, Priority, unchanged } from '../../../../narration/captionRule.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { agree } from '#engine/narration/captionContext.ts';
+import { type CaptionSentence, Priority, unchanged } from '#engine/narration/captionRule.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { hasReplica, isCounting, type Params, usesAutoCommit } from '../../model/parameters.ts';
 import { INITIAL_COUNTER } from '../../model/protocol/constants.ts';
 import { getDatabase } from '../../model/queries.ts';

@@ -1,4 +1,4 @@
-import { Priority, unchanged } from '../../../../narration/captionRule.ts';
+import { Priority, unchanged } from '#engine/narration/captionRule.ts';
 import { getCurrentLine } from '../../model/protocol/app.ts';
 import { formatLine } from '../../model/protocol/programs.ts';
 import { getApp, getDatabase } from '../../model/queries.ts';

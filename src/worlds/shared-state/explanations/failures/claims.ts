@@ -1,7 +1,7 @@
-import { timeoutFor } from '../../../../failures/formulas.ts';
-import { formatExactMs } from '../../../../format/duration.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { timeLink } from '../../../../narration/wording.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import { timeoutFor } from '#engine/failures/formulas.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { timeLink } from '#engine/narration/wording.ts';
 import { EXPIRING_CLAIM_ADVICE, expiringClaim, getLongestJobSilenceMs } from './fixes.ts';
 import { findOpenJobs, formatInterruption, STOP_KINDS } from './jobs.ts';
 import type { SharedStateEvidence, SharedStateFailure } from './types.ts';

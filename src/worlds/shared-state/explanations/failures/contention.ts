@@ -1,8 +1,8 @@
-import { formatProcedure } from '../../../../failures/advice.ts';
-import { SECOND_MS } from '../../../../failures/formulas.ts';
-import { formatCounted } from '../../../../format/format.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { timeLink } from '../../../../narration/wording.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { formatProcedure } from '#engine/failures/advice.ts';
+import { SECOND_MS } from '#engine/failures/formulas.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { timeLink } from '#engine/narration/wording.ts';
 import { STUCK_LIKE_SECONDS } from '../../model/metrics/index.ts';
 import { isConflict } from '../../model/metrics/totals.ts';
 import { ATOMIC_UPDATE, skipLocked } from './fixes.ts';

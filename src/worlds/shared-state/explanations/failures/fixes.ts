@@ -1,6 +1,6 @@
-import { SILENCING_FAULTS } from '../../../../failures/faults.ts';
-import { MINUTE_MS, SECOND_MS, timeoutFor } from '../../../../failures/formulas.ts';
-import { maxOf } from '../../../../utils/math.ts';
+import { maxOf } from '#common/utils/math.ts';
+import { SILENCING_FAULTS } from '#engine/failures/faults.ts';
+import { MINUTE_MS, SECOND_MS, timeoutFor } from '#engine/failures/formulas.ts';
 import { STOP_FAULTS } from './jobs.ts';
 import { getJobSilenceMs } from './transactions.ts';
 import type { SharedStateEvidence, SharedStateFix } from './types.ts';

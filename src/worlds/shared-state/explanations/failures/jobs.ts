@@ -1,9 +1,9 @@
 import { group } from 'd3-array';
-import type { Fault, FaultCommandName } from '../../../../failures/faults.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+import type { Fault, FaultCommandName } from '#engine/failures/faults.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
 import { DATABASE } from '../../model/protocol/constants.ts';
 import type { AnyEntry, Entry, SharedState } from '../../model/types.ts';
 import type { SharedStateEvidence } from './types.ts';

@@ -1,7 +1,7 @@
-import { formatProcedure } from '../../../../failures/advice.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+import { formatProcedure } from '#engine/failures/advice.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
 import { hasReplica } from '../../model/parameters.ts';
 import { DATABASE } from '../../model/protocol/constants.ts';
 import type { Entry } from '../../model/types.ts';

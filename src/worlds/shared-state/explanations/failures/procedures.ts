@@ -1,4 +1,4 @@
-import type { FixTexts } from '../../../../failures/failureTexts.ts';
+import type { FixTexts } from '#engine/failures/failureTexts.ts';
 
 /** The fixes that no detector replays, mostly because the simulation has no setting for them. */
 export const procedures = {

@@ -1,4 +1,4 @@
-import { timeLink } from '../../../../narration/wording.ts';
+import { timeLink } from '#engine/narration/wording.ts';
 import { WEB_APP, WORKER } from '../../model/protocol/constants.ts';
 import type { Entry } from '../../model/types.ts';
 import { blame, findDroppedJobs, findRepeats, findSave, formatInterruption, getFaultWindowAt } from './jobs.ts';

@@ -1,5 +1,5 @@
-import { formatProcesses, timeLink } from '../../../../narration/wording.ts';
-import { capitalize } from '../../../../utils/text.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { formatProcesses, timeLink } from '#engine/narration/wording.ts';
 import { isLostUpdate } from '../../model/likeTracker.ts';
 import { hasRestartPolicy } from '../../model/parameters.ts';
 import { ATOMIC_UPDATE, CONDITIONAL_CLAIM, fitsIntoTransaction, skipLocked } from './fixes.ts';

@@ -1,9 +1,9 @@
-import { SILENCING_FAULTS } from '../../../../failures/faults.ts';
-import { formatMs } from '../../../../format/duration.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import { capitalize } from '../../../../utils/text.ts';
-import { BROKER, RESULT_STORE } from '../../../shared/model/addresses.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { SILENCING_FAULTS } from '#engine/failures/faults.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import { BROKER, RESULT_STORE } from '../../../common/model/addresses.ts';
 import { hasRestartPolicy } from '../../model/parameters.ts';
 import { DATABASE, RELAY, WORKER } from '../../model/protocol/constants.ts';
 import type { Entry } from '../../model/types.ts';

@@ -1,5 +1,5 @@
-import { formatExactMs } from '../../../../format/duration.ts';
-import { timeLink } from '../../../../narration/wording.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import { timeLink } from '#engine/narration/wording.ts';
 import { findSave } from './jobs.ts';
 import type { SharedStateFailure } from './types.ts';
 

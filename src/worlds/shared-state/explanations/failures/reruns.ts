@@ -1,4 +1,4 @@
-import { timeLink } from '../../../../narration/wording.ts';
+import { timeLink } from '#engine/narration/wording.ts';
 import { isConflict } from '../../model/metrics/totals.ts';
 import { sendsEmails } from '../../model/parameters.ts';
 import { findEarlierCommit } from '../likeCommits.ts';

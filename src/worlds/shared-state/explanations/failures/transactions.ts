@@ -1,6 +1,6 @@
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { BROKER, RESULT_STORE } from '../../../shared/model/addresses.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { BROKER, RESULT_STORE } from '../../../common/model/addresses.ts';
 import type { Params } from '../../model/parameters.ts';
 import { DATABASE, LINK_MS, REST_MS, WEB_APP } from '../../model/protocol/constants.ts';
 import { INBOX_REST } from '../../model/protocol/programs.ts';

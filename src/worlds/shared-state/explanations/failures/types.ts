@@ -1,5 +1,5 @@
-import type { RunEvidence } from '../../../../failures/evidence.ts';
-import type { Failure, StandardFix } from '../../../../failures/failure.ts';
+import type { RunEvidence } from '#engine/failures/evidence.ts';
+import type { Failure, StandardFix } from '#engine/failures/failure.ts';
 import type { SharedStateMetricId } from '../../model/metrics/index.ts';
 import type { SharedState } from '../../model/types.ts';
 import type { failureTexts } from './texts/index.ts';

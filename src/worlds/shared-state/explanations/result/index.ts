@@ -1,6 +1,6 @@
-import type { WorldFacts } from '../../../../scene/result/fact.ts';
-import type { Address, TraceEntry } from '../../../../simulation/kernel/types.ts';
-import { BROKER, RESULT_STORE } from '../../../shared/model/addresses.ts';
+import type { WorldFacts } from '#engine/scene/result/fact.ts';
+import type { Address, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { BROKER, RESULT_STORE } from '../../../common/model/addresses.ts';
 import { hasReplica, isCounting, type Params } from '../../model/parameters.ts';
 import type { AnyEntry, Kind } from '../../model/types.ts';
 import { getOrphanedClaimFacts } from './claims.ts';

@@ -1,7 +1,7 @@
-import { formatCounted } from '../../../../format/format.ts';
-import { formatTimes } from '../../../../format/inWords.ts';
-import { FACT_SEVERITY, type ResultFact } from '../../../../scene/result/fact.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { formatTimes } from '#common/format/inWords.ts';
+import { FACT_SEVERITY, type ResultFact } from '#engine/scene/result/fact.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 import { hasReplica, type Params } from '../../model/parameters.ts';
 import { WEB_APP } from '../../model/protocol/constants.ts';
 import type { AnyEntry, Entry } from '../../model/types.ts';

@@ -1,6 +1,6 @@
-import { formatCounted } from '../../../../format/format.ts';
-import { FACT_SEVERITY, type ResultFact } from '../../../../scene/result/fact.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { FACT_SEVERITY, type ResultFact } from '#engine/scene/result/fact.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import { DATABASE } from '../../model/protocol/constants.ts';
 import type { DroppedCommit } from '../../model/protocol/facts.ts';
 import type { AnyEntry, Entry } from '../../model/types.ts';

@@ -1,8 +1,8 @@
-import { formatMs } from '../../../../format/duration.ts';
-import { formatCounted } from '../../../../format/format.ts';
-import { FACT_SEVERITY, type ResultFact } from '../../../../scene/result/fact.ts';
-import { Periods } from '../../../../scene/result/periods.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { FACT_SEVERITY, type ResultFact } from '#engine/scene/result/fact.ts';
+import { Periods } from '#engine/scene/result/periods.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import { isCounting, type Params } from '../../model/parameters.ts';
 import type { AnyEntry } from '../../model/types.ts';
 

@@ -1,6 +1,6 @@
-import { formatCounted } from '../../../../format/format.ts';
-import type { ResultFact } from '../../../../scene/result/fact.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
+import { formatCounted } from '#common/format/format.ts';
+import type { ResultFact } from '#engine/scene/result/fact.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 import { DATABASE } from '../../model/protocol/constants.ts';
 import type { AnyEntry, Entry } from '../../model/types.ts';
 import { isLikeCommit } from '../likeCommits.ts';

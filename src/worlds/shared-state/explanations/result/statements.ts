@@ -1,5 +1,5 @@
-import { FACT_SEVERITY, type ResultFact } from '../../../../scene/result/fact.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import { FACT_SEVERITY, type ResultFact } from '#engine/scene/result/fact.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { hasRestartPolicy, isCounting, type Params } from '../../model/parameters.ts';
 import { getDialect } from '../../model/services.ts';
 import { formatCall } from '../../model/sql/formatCall.ts';

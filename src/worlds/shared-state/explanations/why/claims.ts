@@ -1,6 +1,6 @@
-import { formatExactMs } from '../../../../format/duration.ts';
-import { cite } from '../../../../narration/runHistory.ts';
-import { describeFaults } from '../../../shared/explanations/jobImpediments.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import { cite } from '#engine/narration/runHistory.ts';
+import { describeFaults } from '../../../common/explanations/jobImpediments.ts';
 import type { Entry } from '../../model/types.ts';
 import { type Explanation, findAppFaults, type History, isAbout } from './history.ts';
 

@@ -1,6 +1,6 @@
-import { cite } from '../../../../narration/runHistory.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import { describeFaults, withFaults } from '../../../shared/explanations/jobImpediments.ts';
+import { cite } from '#engine/narration/runHistory.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import { describeFaults, withFaults } from '../../../common/explanations/jobImpediments.ts';
 import type { Entry } from '../../model/types.ts';
 import { isAbort, isLikeCommit } from '../likeCommits.ts';
 import { type Explanation, findAccesses, findAppFaults, type History, isAbout } from './history.ts';

@@ -1,6 +1,6 @@
-import { formatCounted } from '../../../../format/format.ts';
-import { cite } from '../../../../narration/runHistory.ts';
-import { timeLink } from '../../../../narration/wording.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { cite } from '#engine/narration/runHistory.ts';
+import { timeLink } from '#engine/narration/wording.ts';
 import { DATABASE } from '../../model/protocol/constants.ts';
 import type { Entry } from '../../model/types.ts';
 import { countConfirmedLosses, countDroppedCommits, isLikeCommit } from '../likeCommits.ts';

@@ -1,10 +1,10 @@
-import { cite, type RunHistory } from '../../../../narration/runHistory.ts';
-import { timeLink } from '../../../../narration/wording.ts';
+import { cite, type RunHistory } from '#engine/narration/runHistory.ts';
+import { timeLink } from '#engine/narration/wording.ts';
 import {
   explainIgnoredRepeat,
   type NoDuplicatesReason,
   toNoDuplicatesReason,
-} from '../../../shared/explanations/noDuplicates.ts';
+} from '../../../common/explanations/noDuplicates.ts';
 import type { SharedState } from '../../model/types.ts';
 
 /** Undefined unless the inbox or idempotency has caught a repeated job. */

@@ -1,4 +1,4 @@
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { isLostUpdate } from '../../model/likeTracker.ts';
 import { DATABASE } from '../../model/protocol/constants.ts';
 import { getDatabase } from '../../model/queries.ts';

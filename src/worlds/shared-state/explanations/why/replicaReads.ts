@@ -1,4 +1,4 @@
-import { cite } from '../../../../narration/runHistory.ts';
+import { cite } from '#engine/narration/runHistory.ts';
 import type { Entry } from '../../model/types.ts';
 import type { Explanation, History } from './history.ts';
 

@@ -1,7 +1,7 @@
-import { cite } from '../../../../narration/runHistory.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import type { Sentences } from '../../../shared/explanations/faultExplanations.ts';
-import { describeFaults } from '../../../shared/explanations/jobImpediments.ts';
+import { cite } from '#engine/narration/runHistory.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import type { Sentences } from '../../../common/explanations/faultExplanations.ts';
+import { describeFaults } from '../../../common/explanations/jobImpediments.ts';
 import type { Entry } from '../../model/types.ts';
 import { type Explanation, findAppFaults, type History } from './history.ts';
 

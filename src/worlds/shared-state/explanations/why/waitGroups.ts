@@ -1,6 +1,6 @@
-import { decidedBy } from '../../../../narration/decidingSettings.ts';
-import { findNetworkObstacle } from '../../../../narration/obstacles.ts';
-import { cite } from '../../../../narration/runHistory.ts';
+import { decidedBy } from '#engine/narration/decidingSettings.ts';
+import { findNetworkObstacle } from '#engine/narration/obstacles.ts';
+import { cite } from '#engine/narration/runHistory.ts';
 import {
   type Backlog,
   findSlowWait,
@@ -10,12 +10,12 @@ import {
   inState,
   type Wait,
   waitsFor,
-} from '../../../../narration/waits.ts';
-import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import * as sorted from '../../../../simulation/kernel/sortedMap.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
-import { NOW } from '../../../shared/explanations/faultExplanations.ts';
-import { findDowntimes } from '../../../shared/explanations/jobImpediments.ts';
+} from '#engine/narration/waits.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import * as sorted from '#engine/simulation/kernel/sortedMap.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import { NOW } from '../../../common/explanations/faultExplanations.ts';
+import { findDowntimes } from '../../../common/explanations/jobImpediments.ts';
 import {
   explainTroubles,
   findCallWait,
@@ -23,8 +23,8 @@ import {
   findStoppedWorker,
   findUploadWait,
   toUnfinishedJobs,
-} from '../../../shared/explanations/jobWaits.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+} from '../../../common/explanations/jobWaits.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
 import { isConflict, type SharedStateTotals, sharedStateTotals } from '../../model/metrics/totals.ts';
 import { isCounting } from '../../model/parameters.ts';
 import { DATABASE, RELAY, WEB_APP, WORKER } from '../../model/protocol/constants.ts';

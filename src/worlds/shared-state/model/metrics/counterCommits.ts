@@ -1,6 +1,6 @@
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import type { Metric } from '../../../../simulation/metrics/metric.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import type { Metric } from '#engine/simulation/metrics/metric.ts';
 import { isConfirmed, type LikeTracker, likeTracker } from '../likeTracker.ts';
 import { DATABASE, INITIAL_COUNTER } from '../protocol/constants.ts';
 import type { Entry, SharedState, View } from '../types.ts';

@@ -1,4 +1,4 @@
-import type { Metric } from '../../../../simulation/metrics/metric.ts';
+import type { Metric } from '#engine/simulation/metrics/metric.ts';
 import type { ReadOutcome } from '../protocol/facts.ts';
 import type { SharedState } from '../types.ts';
 

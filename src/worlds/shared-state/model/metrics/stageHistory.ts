@@ -1,5 +1,5 @@
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import type { Metric } from '../../../../simulation/metrics/metric.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import type { Metric } from '#engine/simulation/metrics/metric.ts';
 import type { AppData } from '../protocol/app.ts';
 import { getApp } from '../queries.ts';
 import type { SharedState } from '../types.ts';

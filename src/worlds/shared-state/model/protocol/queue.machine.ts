@@ -1,8 +1,8 @@
 import { setup } from 'xstate';
-import * as sorted from '../../../../simulation/kernel/sortedMap.ts';
-import { machineProcess } from '../../../../simulation/machines/machineProcess.ts';
-import { type ConfigOf, typedMachine } from '../../../../simulation/machines/typedMachine.ts';
-import { MAX_LISTED_JOBS } from '../../../../simulation/metrics/jobLocations.ts';
+import * as sorted from '#engine/simulation/kernel/sortedMap.ts';
+import { machineProcess } from '#engine/simulation/machines/machineProcess.ts';
+import { type ConfigOf, typedMachine } from '#engine/simulation/machines/typedMachine.ts';
+import { MAX_LISTED_JOBS } from '#engine/simulation/metrics/jobLocations.ts';
 import { EMPTY_QUEUE, handleRequest, type QueueSpec } from './queue.ts';
 
 const { types, on } = typedMachine<QueueSpec>();

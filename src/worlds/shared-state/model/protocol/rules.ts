@@ -1,6 +1,6 @@
-import type { Json } from '../../../../simulation/kernel/types.ts';
-import type { RuleHook } from '../../../../simulation/machines/ruleHook.ts';
-import { isJsonObject } from '../../../../simulation/scenarios/json.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import type { RuleHook } from '#engine/simulation/machines/ruleHook.ts';
+import { isJsonObject } from '#engine/simulation/scenarios/json.ts';
 import type { Columns } from '../sql/statement.ts';
 
 /** The update with which a learner's `save(row)` adds one like. The app adds the row's id to `where`. */

@@ -1,5 +1,5 @@
-import { emptyMap, type PersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
-import * as sorted from '../../../../simulation/kernel/sortedMap.ts';
+import { emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
+import * as sorted from '#engine/simulation/kernel/sortedMap.ts';
 import type { Columns, Row, TableName, Value } from './statement.ts';
 
 type Rows = sorted.SortedMap<Row>;

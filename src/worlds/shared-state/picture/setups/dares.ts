@@ -1,6 +1,6 @@
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { EntryOf } from '../../../../simulation/kernel/types.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { EntryOf } from '#engine/simulation/kernel/types.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
 import {
   type Dare,
   type DareMoment,
@@ -10,7 +10,7 @@ import {
   needMore,
   needNo,
   typedConditions,
-} from '../../../shared/picture/dare.ts';
+} from '../../../common/picture/dare.ts';
 import type { SharedStateMetricId } from '../../model/metrics/index.ts';
 import { DATABASE, RELAY, WEB_APP } from '../../model/protocol/constants.ts';
 import { getApps } from '../../model/queries.ts';

@@ -1,4 +1,4 @@
-import type { Exercise } from '../../../shared/exercises/exercise.ts';
+import type { Exercise } from '../../../common/exercises/exercise.ts';
 import { save } from './save/index.ts';
 
 export const exercises: readonly Exercise[] = [save];

@@ -1,4 +1,4 @@
-import type { Step } from '../../../../curriculum/step.ts';
+import type { Step } from '#engine/curriculum/step.ts';
 import type { SharedStatePresetId } from '../../library/index.ts';
 import { overtakeTheCommit } from '../goals.ts';
 

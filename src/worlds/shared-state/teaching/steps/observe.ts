@@ -1,4 +1,4 @@
-import type { RunStep, Step } from '../../../../curriculum/step.ts';
+import type { RunStep, Step } from '#engine/curriculum/step.ts';
 import type { SharedStatePresetId } from '../../library/index.ts';
 import { runEachSlotOnce } from '../choices.ts';
 import { claimOneJobTwice } from '../goals.ts';

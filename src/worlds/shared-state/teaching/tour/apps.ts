@@ -1,4 +1,4 @@
-import type { Instant } from '../../../../tours/tour.ts';
+import type { Instant } from '#engine/tours/tour.ts';
 import { getLostLikes } from '../../model/likeTracker.ts';
 import { type SharedStateTotals, sharedStateTotals } from '../../model/metrics/totals.ts';
 import { type App, getApps, getCommittedLikes, getDatabase } from '../../model/queries.ts';

@@ -1,10 +1,10 @@
-import type { MessageAppearance } from '../../../../scene/scene.ts';
-import type { SceneDescription } from '../../../../scene/sceneDescription.ts';
-import type { ProgramLine, ProgramProps } from '../../../../scene/shapes/program.ts';
-import type { Label } from '../../../../scene/shapes/rowParts.ts';
-import type { RowStoreProps } from '../../../../scene/shapes/rowStore.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { hideParts } from '../../../../tours/hideParts.ts';
+import type { MessageAppearance } from '#engine/scene/scene.ts';
+import type { SceneDescription } from '#engine/scene/sceneDescription.ts';
+import type { ProgramLine, ProgramProps } from '#engine/scene/shapes/program.ts';
+import type { Label } from '#engine/scene/shapes/rowParts.ts';
+import type { RowStoreProps } from '#engine/scene/shapes/rowStore.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { hideParts } from '#engine/tours/hideParts.ts';
 import { DATABASE } from '../../model/protocol/constants.ts';
 import type { SharedStateMessage } from '../../model/protocol/messages.ts';
 import type { SharedState } from '../../model/types.ts';

@@ -1,16 +1,16 @@
-import { formatCounted } from '../../../../format/format.ts';
-import { agree, getAddresses } from '../../../../narration/captionContext.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { agree, getAddresses } from '#engine/narration/captionContext.ts';
 import {
   type CaptionRule,
   type CaptionSentence,
   isMilestone,
   Priority,
   unchanged,
-} from '../../../../narration/captionRule.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { sumBy } from '../../../../utils/math.ts';
-import { capitalize } from '../../../../utils/text.ts';
-import { BROKER, RESULT_STORE } from '../../../shared/model/addresses.ts';
+} from '#engine/narration/captionRule.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { BROKER, RESULT_STORE } from '../../../common/model/addresses.ts';
 import { usesLeases } from '../../model/parameters.ts';
 import { getLog } from '../../model/protocol/broker.ts';
 import { COORDINATOR } from '../../model/protocol/constants.ts';

@@ -1,10 +1,10 @@
-import { formatExactMs } from '../../../../format/duration.ts';
-import type { CaptionContext } from '../../../../narration/captionContext.ts';
-import { createRuleBuilder, Priority } from '../../../../narration/captionRule.ts';
-import type { WhySubject } from '../../../../narration/why.ts';
-import { getDataOrDisk, getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { RESULT_STORE } from '../../../shared/model/addresses.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import type { CaptionContext } from '#engine/narration/captionContext.ts';
+import { createRuleBuilder, Priority } from '#engine/narration/captionRule.ts';
+import type { WhySubject } from '#engine/narration/why.ts';
+import { getDataOrDisk, getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { RESULT_STORE } from '../../../common/model/addresses.ts';
 import { getLog } from '../../model/protocol/broker.ts';
 import { getCurrentRecord } from '../../model/protocol/consumer.ts';
 import { getCommittedOffset } from '../../model/protocol/coordinator.ts';

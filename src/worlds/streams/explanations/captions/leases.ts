@@ -1,4 +1,4 @@
-import { type CaptionRule, Priority } from '../../../../narration/captionRule.ts';
+import { type CaptionRule, Priority } from '#engine/narration/captionRule.ts';
 import { formatLeases } from '../wording.ts';
 import { aboutEntry, formatSetting, keyIfFirst, rule } from './context.ts';
 

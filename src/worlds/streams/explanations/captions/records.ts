@@ -1,7 +1,7 @@
-import { agree } from '../../../../narration/captionContext.ts';
-import { type CaptionRule, isMilestone, Priority } from '../../../../narration/captionRule.ts';
-import { formatOrdinal } from '../../../../narration/wording.ts';
-import { capitalize, formatList } from '../../../../utils/text.ts';
+import { capitalize, formatList } from '#common/utils/text.ts';
+import { agree } from '#engine/narration/captionContext.ts';
+import { type CaptionRule, isMilestone, Priority } from '#engine/narration/captionRule.ts';
+import { formatOrdinal } from '#engine/narration/wording.ts';
 import { isMember } from '../../model/members.ts';
 import { usesLeases } from '../../model/parameters.ts';
 import { getLog } from '../../model/protocol/broker.ts';

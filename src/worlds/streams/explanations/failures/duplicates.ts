@@ -1,8 +1,8 @@
-import { formatExactMs, formatMs } from '../../../../format/duration.ts';
-import { formatCounted } from '../../../../format/format.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import { RESULT_STORE } from '../../../shared/model/addresses.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import { RESULT_STORE } from '../../../common/model/addresses.ts';
 import { type Params, usesLeases } from '../../model/parameters.ts';
 import { COORDINATOR, REQUEST_TIMEOUT_MS } from '../../model/protocol/constants.ts';
 import { commitsAutomatically } from '../../model/protocol/consumerCommit.actions.ts';

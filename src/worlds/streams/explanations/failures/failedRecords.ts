@@ -1,7 +1,7 @@
-import { formatProcedure } from '../../../../failures/advice.ts';
-import { formatMs } from '../../../../format/duration.ts';
-import { formatCounted } from '../../../../format/format.ts';
-import { timeLink } from '../../../../narration/wording.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { formatProcedure } from '#engine/failures/advice.ts';
+import { timeLink } from '#engine/narration/wording.ts';
 import { BACKOFF_MS, MAX_FAILURES, RETRY_DELAY_MS } from '../../model/protocol/constants.ts';
 import { formatPartition } from '../../model/protocol/records.ts';
 import type { Entry } from '../../model/types.ts';

@@ -1,4 +1,4 @@
-import { HEADROOM } from '../../../../failures/formulas.ts';
+import { HEADROOM } from '#engine/failures/formulas.ts';
 import { batchTooSmall, burst, consumerLag, hotPartition, tooFewPartitions } from './capacity.ts';
 import { redelivery, replay, writeRetried, zombieConsumer } from './duplicates.ts';
 import {

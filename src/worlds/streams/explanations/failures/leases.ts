@@ -1,8 +1,8 @@
-import { roundDown, SECOND_MS } from '../../../../failures/formulas.ts';
-import { formatExactMs } from '../../../../format/duration.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import { maxOf } from '../../../../utils/math.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import { maxOf } from '#common/utils/math.ts';
+import { roundDown, SECOND_MS } from '#engine/failures/formulas.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { timeLink } from '#engine/narration/wording.ts';
 import { getRoundTripMs, usesLeases } from '../../model/parameters.ts';
 import { COORDINATOR } from '../../model/protocol/constants.ts';
 import type { Entry } from '../../model/types.ts';

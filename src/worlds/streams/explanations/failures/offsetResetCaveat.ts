@@ -1,4 +1,4 @@
-import { getEntryMs } from '../../../../narration/runEvents.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
 import { usesLeases } from '../../model/parameters.ts';
 import type { Partition } from '../../model/protocol/records.ts';
 import type { Entry } from '../../model/types.ts';

@@ -1,5 +1,5 @@
-import type { FixTexts } from '../../../../failures/failureTexts.ts';
-import { DESCRIBE_GROUP, RESET_OFFSETS } from '../../../../failures/kafkaCommands.ts';
+import type { FixTexts } from '#engine/failures/failureTexts.ts';
+import { DESCRIBE_GROUP, RESET_OFFSETS } from '#engine/failures/kafkaCommands.ts';
 
 /** The fixes that no detector replays, mostly because the simulation has no setting for them. */
 export const procedures = {

@@ -1,7 +1,7 @@
-import { HEADROOM } from '../../../../failures/formulas.ts';
-import { formatMs } from '../../../../format/duration.ts';
-import { formatCounted } from '../../../../format/format.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { HEADROOM } from '#engine/failures/formulas.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
 import { MAX_CONSUMERS, type Params } from '../../model/parameters.ts';
 import type { Partition } from '../../model/protocol/records.ts';
 import { getCostMs } from '../recordCost.ts';

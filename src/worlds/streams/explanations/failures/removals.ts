@@ -1,7 +1,7 @@
 import { group } from 'd3-array';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { RESULT_STORE } from '../../../shared/model/addresses.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { RESULT_STORE } from '../../../common/model/addresses.ts';
 import { getRoundTripMs } from '../../model/parameters.ts';
 import { COORDINATOR, REQUEST_TIMEOUT_MS } from '../../model/protocol/constants.ts';
 import type { AnyEntry, Entry } from '../../model/types.ts';

@@ -1,8 +1,8 @@
-import { batchSizeFor, MINUTE_MS, roundDown, roundUp, SECOND_MS, timeoutFor } from '../../../../failures/formulas.ts';
-import { formatExactMs, formatMs, formatMsPair } from '../../../../format/duration.ts';
-import { formatCounted } from '../../../../format/format.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import { maxOf } from '../../../../utils/math.ts';
+import { formatExactMs, formatMs, formatMsPair } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { maxOf } from '#common/utils/math.ts';
+import { batchSizeFor, MINUTE_MS, roundDown, roundUp, SECOND_MS, timeoutFor } from '#engine/failures/formulas.ts';
+import { timeLink } from '#engine/narration/wording.ts';
 import { COORDINATOR } from '../../model/protocol/constants.ts';
 import { isOverloaded } from './capacity.ts';
 import { describeLimit, IDEMPOTENT } from './duplicates.ts';

@@ -1,9 +1,9 @@
-import { SILENCING_FAULTS, separates } from '../../../../failures/faults.ts';
-import { MINUTE_MS, SECOND_MS } from '../../../../failures/formulas.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { maxOf, sumBy } from '../../../../utils/math.ts';
-import { RESULT_STORE } from '../../../shared/model/addresses.ts';
+import { maxOf, sumBy } from '#common/utils/math.ts';
+import { SILENCING_FAULTS, separates } from '#engine/failures/faults.ts';
+import { MINUTE_MS, SECOND_MS } from '#engine/failures/formulas.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { RESULT_STORE } from '../../../common/model/addresses.ts';
 import { getRoundTripMs, type Params } from '../../model/parameters.ts';
 import type { Entry } from '../../model/types.ts';
 import { getRecordMs } from '../recordCost.ts';

@@ -1,6 +1,6 @@
-import type { RunEvidence } from '../../../../failures/evidence.ts';
-import type { Failure, StandardFix } from '../../../../failures/failure.ts';
-import type { Fault } from '../../../../failures/faults.ts';
+import type { RunEvidence } from '#engine/failures/evidence.ts';
+import type { Failure, StandardFix } from '#engine/failures/failure.ts';
+import type { Fault } from '#engine/failures/faults.ts';
 import type { StreamsMetricId } from '../../model/metrics/index.ts';
 import type { Streams } from '../../model/types.ts';
 import type { failureTexts } from './texts/index.ts';

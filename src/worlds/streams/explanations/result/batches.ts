@@ -1,7 +1,7 @@
-import { formatMs } from '../../../../format/duration.ts';
-import { FACT_SEVERITY, type ResultFact } from '../../../../scene/result/fact.ts';
-import { Periods } from '../../../../scene/result/periods.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { FACT_SEVERITY, type ResultFact } from '#engine/scene/result/fact.ts';
+import { Periods } from '#engine/scene/result/periods.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import type { AnyEntry } from '../../model/types.ts';
 
 /** Each consumer's batches: the work on each record, the max poll interval, and what became of the commit. */

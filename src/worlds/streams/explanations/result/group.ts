@@ -1,8 +1,8 @@
 import { greatest } from 'd3-array';
-import { formatCounted } from '../../../../format/format.ts';
-import type { ResultFact } from '../../../../scene/result/fact.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
-import { sum } from '../../../../utils/math.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { sum } from '#common/utils/math.ts';
+import type { ResultFact } from '#engine/scene/result/fact.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import type { AnyEntry } from '../../model/types.ts';
 
 /** A smaller lag is only the batch in progress. */

@@ -1,6 +1,6 @@
-import type { WorldFacts } from '../../../../scene/result/fact.ts';
-import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
-import type { TraceEntry } from '../../../../simulation/kernel/types.ts';
+import type { WorldFacts } from '#engine/scene/result/fact.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
 import type { AnyEntry, Kind } from '../../model/types.ts';
 import { getBatchFacts } from './batches.ts';
 import { getGroupFacts } from './group.ts';

@@ -1,6 +1,6 @@
-import type { ResultFact } from '../../../../scene/result/fact.ts';
-import { formatLength } from '../../../../scene/result/periods.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import type { ResultFact } from '#engine/scene/result/fact.ts';
+import { formatLength } from '#engine/scene/result/periods.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import type { Partition } from '../../model/protocol/records.ts';
 import type { AnyEntry } from '../../model/types.ts';
 

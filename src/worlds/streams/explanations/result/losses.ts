@@ -1,7 +1,7 @@
-import { FACT_SEVERITY, type ResultFact } from '../../../../scene/result/fact.ts';
-import { nameOrCount } from '../../../../scene/result/factText.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
-import { capitalize } from '../../../../utils/text.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { FACT_SEVERITY, type ResultFact } from '#engine/scene/result/fact.ts';
+import { nameOrCount } from '#engine/scene/result/factText.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import type { RecordRef } from '../../model/protocol/facts.ts';
 import type { Partition, PartitionOffset } from '../../model/protocol/records.ts';
 import type { AnyEntry, Entry } from '../../model/types.ts';

@@ -1,9 +1,9 @@
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import { findRecovery } from '../../../../narration/timelineQueries.ts';
-import type { TraceEntry } from '../../../../simulation/kernel/types.ts';
-import { NOW } from '../../../shared/explanations/faultExplanations.ts';
-import { findSubmissionImpediments } from '../../../shared/explanations/jobExplanations.ts';
-import type { Impediments } from '../../../shared/explanations/jobImpediments.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import { findRecovery } from '#engine/narration/timelineQueries.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { NOW } from '../../../common/explanations/faultExplanations.ts';
+import { findSubmissionImpediments } from '../../../common/explanations/jobExplanations.ts';
+import type { Impediments } from '../../../common/explanations/jobImpediments.ts';
 import { isCooperative } from '../../model/protocol/assignors.ts';
 import { findOffset, formatPartition, type Partition } from '../../model/protocol/records.ts';
 import type { Entry } from '../../model/types.ts';

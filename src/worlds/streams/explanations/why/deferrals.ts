@@ -1,7 +1,7 @@
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import { describeFaults } from '../../../shared/explanations/jobImpediments.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { describeFaults } from '../../../common/explanations/jobImpediments.ts';
 import type { Entry } from '../../model/types.ts';
 import { getRecordMs } from '../recordCost.ts';
 import {

@@ -1,10 +1,10 @@
-import { formatExactMs } from '../../../../format/duration.ts';
-import { getPeriodMs } from '../../../../narration/lostContact.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import type { Address, TraceEntry } from '../../../../simulation/kernel/types.ts';
-import { describeFaults } from '../../../shared/explanations/jobImpediments.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import { getPeriodMs } from '#engine/narration/lostContact.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import type { Address, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { describeFaults } from '../../../common/explanations/jobImpediments.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
 import { usesLeases } from '../../model/parameters.ts';
 import { COORDINATOR, REQUEST_TIMEOUT_MS } from '../../model/protocol/constants.ts';
 import { findOffset, type Partition } from '../../model/protocol/records.ts';

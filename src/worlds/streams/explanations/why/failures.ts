@@ -1,9 +1,9 @@
-import { formatExactMs } from '../../../../format/duration.ts';
-import { decidedBy } from '../../../../narration/decidingSettings.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import { NOW } from '../../../shared/explanations/faultExplanations.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import { decidedBy } from '#engine/narration/decidingSettings.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import { NOW } from '../../../common/explanations/faultExplanations.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
 import { RETRY_DELAY_MS } from '../../model/protocol/constants.ts';
 import { formatPartition, type PartitionOffset } from '../../model/protocol/records.ts';
 import type { Entry } from '../../model/types.ts';

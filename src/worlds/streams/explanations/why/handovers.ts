@@ -1,7 +1,7 @@
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import { NOW } from '../../../shared/explanations/faultExplanations.ts';
-import { describeFaults } from '../../../shared/explanations/jobImpediments.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import { NOW } from '../../../common/explanations/faultExplanations.ts';
+import { describeFaults } from '../../../common/explanations/jobImpediments.ts';
 import { usesLeases } from '../../model/parameters.ts';
 import { COORDINATOR } from '../../model/protocol/constants.ts';
 import { findOffset, formatPartition, type Partition } from '../../model/protocol/records.ts';

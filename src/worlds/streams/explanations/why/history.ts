@@ -1,7 +1,7 @@
-import { cite, type ExplanationSentence, type RunHistory } from '../../../../narration/runHistory.ts';
-import type { Reason } from '../../../../narration/why.ts';
-import type { Address, TraceEntry } from '../../../../simulation/kernel/types.ts';
-import { NOW, type Sentences } from '../../../shared/explanations/faultExplanations.ts';
+import { cite, type ExplanationSentence, type RunHistory } from '#engine/narration/runHistory.ts';
+import type { Reason } from '#engine/narration/why.ts';
+import type { Address, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { NOW, type Sentences } from '../../../common/explanations/faultExplanations.ts';
 import type { Params } from '../../model/parameters.ts';
 import { COORDINATOR } from '../../model/protocol/constants.ts';
 import { findOffset, type Partition } from '../../model/protocol/records.ts';

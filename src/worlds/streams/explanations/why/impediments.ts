@@ -1,4 +1,4 @@
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import {
   findDowntimes,
   findProcessImpediments,
@@ -6,8 +6,8 @@ import {
   findTrafficImpediments,
   type Impediments,
   isBetween,
-} from '../../../shared/explanations/jobImpediments.ts';
-import { BROKER, RESULT_STORE } from '../../../shared/model/addresses.ts';
+} from '../../../common/explanations/jobImpediments.ts';
+import { BROKER, RESULT_STORE } from '../../../common/model/addresses.ts';
 import { usesLeases } from '../../model/parameters.ts';
 import { COORDINATOR } from '../../model/protocol/constants.ts';
 import { findOffset, type Partition } from '../../model/protocol/records.ts';

@@ -1,9 +1,9 @@
-import { findProcessFault, getEntryIdAt } from '../../../../narration/activeFaults.ts';
-import { formatDownQuestion } from '../../../../narration/plannedStops.ts';
-import { cite, type RecordedViolation } from '../../../../narration/runHistory.ts';
-import { explainEntry, type Reasons } from '../../../../narration/why.ts';
-import { explainDown } from '../../../shared/explanations/faultExplanations.ts';
-import { explainIgnoredRepeat } from '../../../shared/explanations/noDuplicates.ts';
+import { findProcessFault, getEntryIdAt } from '#engine/narration/activeFaults.ts';
+import { formatDownQuestion } from '#engine/narration/plannedStops.ts';
+import { cite, type RecordedViolation } from '#engine/narration/runHistory.ts';
+import { explainEntry, type Reasons } from '#engine/narration/why.ts';
+import { explainDown } from '../../../common/explanations/faultExplanations.ts';
+import { explainIgnoredRepeat } from '../../../common/explanations/noDuplicates.ts';
 import type { AnyEntry, Entry, Streams } from '../../model/types.ts';
 import { explainDeferral } from './deferrals.ts';
 import { explainDelay } from './delays.ts';

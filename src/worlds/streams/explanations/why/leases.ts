@@ -1,9 +1,9 @@
-import { formatExactMs } from '../../../../format/duration.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { NOW } from '../../../shared/explanations/faultExplanations.ts';
-import { describeFaults } from '../../../shared/explanations/jobImpediments.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { NOW } from '../../../common/explanations/faultExplanations.ts';
+import { describeFaults } from '../../../common/explanations/jobImpediments.ts';
 import { getRoundTripMs } from '../../model/parameters.ts';
 import { COORDINATOR } from '../../model/protocol/constants.ts';
 import type { Partition } from '../../model/protocol/records.ts';

@@ -1,7 +1,7 @@
-import { decidedBy } from '../../../../narration/decidingSettings.ts';
-import { cite } from '../../../../narration/runHistory.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+import { decidedBy } from '#engine/narration/decidingSettings.ts';
+import { cite } from '#engine/narration/runHistory.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
 import { findOffset } from '../../model/protocol/records.ts';
 import type { Entry } from '../../model/types.ts';
 import { explainDelay } from './delays.ts';

@@ -1,6 +1,6 @@
-import { cite } from '../../../../narration/runHistory.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import { explainDrop } from '../../../shared/explanations/faultExplanations.ts';
+import { cite } from '#engine/narration/runHistory.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import { explainDrop } from '../../../common/explanations/faultExplanations.ts';
 import { formatPartition } from '../../model/protocol/records.ts';
 import type { Entry } from '../../model/types.ts';
 import { formatRecords } from '../wording.ts';

@@ -1,16 +1,16 @@
-import { formatExactMs } from '../../../../format/duration.ts';
-import { formatRate } from '../../../../format/format.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { explainSlowdown, findSlowdown, NOW } from '../../../shared/explanations/faultExplanations.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import { formatRate } from '#common/format/format.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { explainSlowdown, findSlowdown, NOW } from '../../../common/explanations/faultExplanations.ts';
 import {
   describeFaults,
   findDowntimes,
   findRaisedDelay,
   findScaleIn,
   type Impediments,
-} from '../../../shared/explanations/jobImpediments.ts';
+} from '../../../common/explanations/jobImpediments.ts';
 import type { Params } from '../../model/parameters.ts';
 import { COLD_RECORD_EVERY, getCustomer, getCustomers, getPartition } from '../../model/protocol/partitioner.ts';
 import { findOffset, listPartitions, type Partition } from '../../model/protocol/records.ts';

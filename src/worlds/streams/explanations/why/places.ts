@@ -1,5 +1,5 @@
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import { timeLink } from '../../../../narration/wording.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import { timeLink } from '#engine/narration/wording.ts';
 import { formatPartition } from '../../model/protocol/records.ts';
 import type { Entry } from '../../model/types.ts';
 import { explainDelay } from './delays.ts';

@@ -1,10 +1,10 @@
-import { formatExactMs } from '../../../../format/duration.ts';
-import { findPendingSignal } from '../../../../narration/plannedStops.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { NOW } from '../../../shared/explanations/faultExplanations.ts';
-import { describeFaults } from '../../../shared/explanations/jobImpediments.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import { findPendingSignal } from '#engine/narration/plannedStops.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { NOW } from '../../../common/explanations/faultExplanations.ts';
+import { describeFaults } from '../../../common/explanations/jobImpediments.ts';
 import { getRoundTripMs } from '../../model/parameters.ts';
 import { COORDINATOR } from '../../model/protocol/constants.ts';
 import type { Entry } from '../../model/types.ts';

@@ -1,4 +1,4 @@
-import { formatExactMs } from '../../../../format/duration.ts';
+import { formatExactMs } from '#common/format/duration.ts';
 import {
   type Backlog,
   findSlowWait,
@@ -9,10 +9,10 @@ import {
   type MeterQuestion,
   type Wait,
   waitsFor,
-} from '../../../../narration/waits.ts';
-import { formatProcesses } from '../../../../narration/wording.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
-import { BROKER, RESULT_STORE } from '../../../shared/model/addresses.ts';
+} from '#engine/narration/waits.ts';
+import { formatProcesses } from '#engine/narration/wording.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { BROKER, RESULT_STORE } from '../../../common/model/addresses.ts';
 import { type StreamsTotals, streamsTotals } from '../../model/metrics/totals.ts';
 import { getLog } from '../../model/protocol/broker.ts';
 import { COORDINATOR } from '../../model/protocol/constants.ts';

@@ -1,9 +1,9 @@
-import { formatExactMs } from '../../../../format/duration.ts';
-import type { Checker, Verdict } from '../../../../simulation/invariants/checker.ts';
-import { emptyMap, type PersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
-import { createEffectOnceChecker } from '../../../shared/model/eachJobTakesEffectOnce.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import type { Checker, Verdict } from '#engine/simulation/invariants/checker.ts';
+import { emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import { createEffectOnceChecker } from '../../../common/model/eachJobTakesEffectOnce.ts';
 import { DEFAULT_MAX_WAIT_MS } from '../parameters.ts';
 import { formatPartition, type Partition } from '../protocol/records.ts';
 import { getOldestOpen, type RecordTracker, recordTracker } from '../recordTracker.ts';

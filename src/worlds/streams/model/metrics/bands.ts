@@ -1,6 +1,6 @@
-import { type ChunkedVector, emptyVector } from '../../../../simulation/kernel/chunkedVector.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
-import type { Band, Metric } from '../../../../simulation/metrics/metric.ts';
+import { type ChunkedVector, emptyVector } from '#engine/simulation/kernel/chunkedVector.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { Band, Metric } from '#engine/simulation/metrics/metric.ts';
 import { describeRebalanceReason } from '../../explanations/eventLog.ts';
 import { getSilentMembers } from '../members.ts';
 import { usesLeases } from '../parameters.ts';

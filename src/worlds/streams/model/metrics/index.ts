@@ -1,7 +1,7 @@
-import type { Micros } from '../../../../simulation/kernel/types.ts';
-import { type Metric, type MetricIdOf, type SeriesTone, toLossBand } from '../../../../simulation/metrics/metric.ts';
-import { type Chart, createSeriesSelector } from '../../../../simulation/metrics/series.ts';
-import { count, duration } from '../../../../simulation/metrics/values.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { type Metric, type MetricIdOf, type SeriesTone, toLossBand } from '#engine/simulation/metrics/metric.ts';
+import { type Chart, createSeriesSelector } from '#engine/simulation/metrics/series.ts';
+import { count, duration } from '#engine/simulation/metrics/values.ts';
 import type { Streams } from '../types.ts';
 import { getStreamsJobPlaces } from './jobPlaces.ts';
 import { BUCKET_MICROS, type Bucket, counters, getLongestWait, type StreamsTotals, streamsTotals } from './totals.ts';

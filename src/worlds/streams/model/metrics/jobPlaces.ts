@@ -1,5 +1,5 @@
-import { assignJobLocations, type JobLocation, lostJobs } from '../../../../simulation/metrics/jobLocations.ts';
-import { doneJobs, hasResult } from '../../../shared/model/doneJobs.ts';
+import { assignJobLocations, type JobLocation, lostJobs } from '#engine/simulation/metrics/jobLocations.ts';
+import { doneJobs, hasResult } from '../../../common/model/doneJobs.ts';
 import { formatPartition } from '../protocol/records.ts';
 import { getLiveConsumers, getTopics } from '../queries.ts';
 import type { View } from '../types.ts';

@@ -1,5 +1,5 @@
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
-import type { Metric } from '../../../../simulation/metrics/metric.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import type { Metric } from '#engine/simulation/metrics/metric.ts';
 import type { Partition } from '../protocol/records.ts';
 import type { Streams } from '../types.ts';
 

@@ -1,5 +1,5 @@
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import type { Metric } from '../../../../simulation/metrics/metric.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import type { Metric } from '#engine/simulation/metrics/metric.ts';
 import type { RemovalReason } from '../protocol/facts.ts';
 import type { Partition } from '../protocol/records.ts';
 import type { Streams } from '../types.ts';

@@ -1,6 +1,6 @@
-import { type ChunkedVector, emptyVector } from '../../../../simulation/kernel/chunkedVector.ts';
-import type { Fold, Micros } from '../../../../simulation/kernel/types.ts';
-import { defineCounters } from '../../../../simulation/metrics/counters.ts';
+import { type ChunkedVector, emptyVector } from '#engine/simulation/kernel/chunkedVector.ts';
+import type { Fold, Micros } from '#engine/simulation/kernel/types.ts';
+import { defineCounters } from '#engine/simulation/metrics/counters.ts';
 import { listPartitions, RETRY_TOPIC } from '../protocol/records.ts';
 import { getGroup, getLag } from '../queries.ts';
 import { getOldestOpen, type RecordTracker, recordTracker, TRACKED_KINDS } from '../recordTracker.ts';

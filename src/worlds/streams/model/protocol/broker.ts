@@ -1,7 +1,7 @@
-import { type ChunkedVector, emptyVector } from '../../../../simulation/kernel/chunkedVector.ts';
-import { emptyMap, type PersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import type { SubmitReply, SubmitRequest } from '../../../shared/model/messages.ts';
+import { type ChunkedVector, emptyVector } from '#engine/simulation/kernel/chunkedVector.ts';
+import { emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import type { SubmitReply, SubmitRequest } from '../../../common/model/messages.ts';
 import type { Params } from '../parameters.ts';
 import type { BrokerFact } from './facts.ts';
 import type { BrokerToConsumer, ConsumerToBroker } from './messages.ts';

@@ -1,6 +1,6 @@
 import { setup } from 'xstate';
-import { machineProcess } from '../../../../simulation/machines/machineProcess.ts';
-import { type ConfigOf, typedMachine } from '../../../../simulation/machines/typedMachine.ts';
+import { machineProcess } from '#engine/simulation/machines/machineProcess.ts';
+import { type ConfigOf, typedMachine } from '#engine/simulation/machines/typedMachine.ts';
 import { type Params, usesLeases } from '../parameters.ts';
 import { isCooperative } from './assignors.ts';
 import { type ConsumerData, type ConsumerSpec, getCurrentRecord, NEW_CONSUMER } from './consumer.ts';

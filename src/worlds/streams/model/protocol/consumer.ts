@@ -1,6 +1,6 @@
-import type { Micros } from '../../../../simulation/kernel/types.ts';
-import type { BaseEvent, EffectOf, ResultOf } from '../../../../simulation/machines/typedMachine.ts';
-import type { StoreReply, StoreRequest } from '../../../shared/model/messages.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { BaseEvent, EffectOf, ResultOf } from '#engine/simulation/machines/typedMachine.ts';
+import type { StoreReply, StoreRequest } from '../../../common/model/messages.ts';
 import type { Params } from '../parameters.ts';
 import type { ConsumerFact } from './facts.ts';
 import type { BrokerToConsumer, ConsumerToBroker, ConsumerToCoordinator, CoordinatorToConsumer } from './messages.ts';

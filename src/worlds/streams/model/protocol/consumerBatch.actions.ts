@@ -1,6 +1,6 @@
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import { askLearnerRule } from '../../../../simulation/machines/ruleHook.ts';
-import type { EventOf } from '../../../../simulation/machines/typedMachine.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { askLearnerRule } from '#engine/simulation/machines/ruleHook.ts';
+import type { EventOf } from '#engine/simulation/machines/typedMachine.ts';
 import { BACKOFF_MS, MAX_FAILURES } from './constants.ts';
 import {
   type BatchRecord,

@@ -1,4 +1,4 @@
-import type { EventOf } from '../../../../simulation/machines/typedMachine.ts';
+import type { EventOf } from '#engine/simulation/machines/typedMachine.ts';
 import type { Params } from '../parameters.ts';
 import {
   type ConsumerData,

@@ -1,4 +1,4 @@
-import type { EventOf } from '../../../../simulation/machines/typedMachine.ts';
+import type { EventOf } from '#engine/simulation/machines/typedMachine.ts';
 import { usesLeases } from '../parameters.ts';
 import { isCooperative } from './assignors.ts';
 import { REQUEST_TIMEOUT_MS } from './constants.ts';

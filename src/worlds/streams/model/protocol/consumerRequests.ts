@@ -1,6 +1,6 @@
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { BROKER, RESULT_STORE } from '../../../shared/model/addresses.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { BROKER, RESULT_STORE } from '../../../common/model/addresses.ts';
 import { COORDINATOR, REQUEST_TIMEOUT_MS } from './constants.ts';
 import type {
   ConsumerData,

@@ -1,4 +1,4 @@
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../parameters.ts';
 import type { CoordinatorFact } from './facts.ts';
 import type { ConsumerToCoordinator, CoordinatorToConsumer, SetOffsetsCommand } from './messages.ts';

@@ -1,4 +1,4 @@
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { ForwardTarget, GroupError, LeaveReason } from './messages.ts';
 import type { LeasedOffset, Partition, PartitionOffset } from './records.ts';
 import type { ProposedAssignment } from './rules.ts';

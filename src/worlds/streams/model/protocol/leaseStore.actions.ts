@@ -1,5 +1,5 @@
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../../simulation/machines/typedMachine.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { BaseEvent, EffectOf, EventOf, ResultOf } from '#engine/simulation/machines/typedMachine.ts';
 import { REQUEST_TIMEOUT_MS } from './constants.ts';
 import { wasSentBefore } from './consumerRequests.ts';
 import { findMember, note, restartSession, save, toChanges, withMember, withOffsets } from './coordinator.actions.ts';

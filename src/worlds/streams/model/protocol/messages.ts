@@ -1,5 +1,5 @@
-import type { Micros } from '../../../../simulation/kernel/types.ts';
-import type { StoreReply, StoreRequest, SubmitReply, SubmitRequest } from '../../../shared/model/messages.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { StoreReply, StoreRequest, SubmitReply, SubmitRequest } from '../../../common/model/messages.ts';
 import type { LeasedOffset, LogRecord, Partition, PartitionOffset } from './records.ts';
 
 /*

@@ -1,5 +1,5 @@
-import type { Env } from '../../../../simulation/kernel/types.ts';
-import { askLearnerRule } from '../../../../simulation/machines/ruleHook.ts';
+import type { Env } from '#engine/simulation/kernel/types.ts';
+import { askLearnerRule } from '#engine/simulation/machines/ruleHook.ts';
 import type { Params } from '../parameters.ts';
 import { type Assignment, assignors, isCooperative } from './assignors.ts';
 import { findOwner, type Group, type Member } from './coordinator.ts';

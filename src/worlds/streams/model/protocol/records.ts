@@ -1,4 +1,4 @@
-import type { Micros } from '../../../../simulation/kernel/types.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 
 /** The retry topic has a single partition. */
 export const RETRY_TOPIC = 'retry';

@@ -1,6 +1,6 @@
-import type { Json } from '../../../../simulation/kernel/types.ts';
-import type { RuleHook } from '../../../../simulation/machines/ruleHook.ts';
-import { isJsonObject } from '../../../../simulation/scenarios/json.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import type { RuleHook } from '#engine/simulation/machines/ruleHook.ts';
+import { isJsonObject } from '#engine/simulation/scenarios/json.ts';
 import type { Assignment } from './assignors.ts';
 
 /*

@@ -1,4 +1,4 @@
-import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
 import {
   type Dare,
   type DareMoment,
@@ -6,7 +6,7 @@ import {
   isInTouch,
   needMore,
   typedConditions,
-} from '../../../shared/picture/dare.ts';
+} from '../../../common/picture/dare.ts';
 import type { StreamsMetricId } from '../../model/metrics/index.ts';
 import type { Streams } from '../../model/types.ts';
 

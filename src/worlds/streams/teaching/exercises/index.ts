@@ -1,4 +1,4 @@
-import type { Exercise } from '../../../shared/exercises/exercise.ts';
+import type { Exercise } from '../../../common/exercises/exercise.ts';
 import { assign } from './assign/index.ts';
 import { offsetToCommit } from './offsetToCommit/index.ts';
 

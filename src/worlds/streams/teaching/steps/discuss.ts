@@ -1,4 +1,4 @@
-import type { Step } from '../../../../curriculum/step.ts';
+import type { Step } from '#engine/curriculum/step.ts';
 import type { StreamsPresetId } from '../../library/index.ts';
 
 const BLOCKED = { preset: 'poison-record', atMs: 14_000 } as const;

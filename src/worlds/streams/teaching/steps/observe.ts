@@ -1,4 +1,4 @@
-import type { RunStep, Step } from '../../../../curriculum/step.ts';
+import type { RunStep, Step } from '#engine/curriculum/step.ts';
 import type { StreamsPresetId } from '../../library/index.ts';
 import { loseAndRepeatNothing, spreadAHotKey } from '../choices.ts';
 import { loseARecord, repeatThreeRecords } from '../goals.ts';

@@ -1,4 +1,4 @@
-import type { Step } from '../../../../curriculum/step.ts';
+import type { Step } from '#engine/curriculum/step.ts';
 import type { StreamsPresetId } from '../../library/index.ts';
 import { endARebalanceLoop } from '../choices.ts';
 import { wakeAZombie } from '../goals.ts';

@@ -1,7 +1,7 @@
-import { getProcess, getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import { microsToMs } from '../../../../simulation/kernel/time.ts';
-import type { Instant } from '../../../../tours/tour.ts';
-import { RESULT_STORE } from '../../../shared/model/addresses.ts';
+import { getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import type { Instant } from '#engine/tours/tour.ts';
+import { RESULT_STORE } from '../../../common/model/addresses.ts';
 import { type StreamsTotals, streamsTotals } from '../../model/metrics/totals.ts';
 import { getLog } from '../../model/protocol/broker.ts';
 import { findOwner, getCommittedOffset } from '../../model/protocol/coordinator.ts';

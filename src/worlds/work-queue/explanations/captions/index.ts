@@ -1,6 +1,8 @@
-import { formatExactMs, formatMs } from '../../../../format/duration.ts';
-import { formatTimes } from '../../../../format/inWords.ts';
-import { agree, type CaptionContext } from '../../../../narration/captionContext.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { formatTimes } from '#common/format/inWords.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { agree, type CaptionContext } from '#engine/narration/captionContext.ts';
 import {
   type CaptionRule,
   type CaptionSentence,
@@ -8,17 +10,15 @@ import {
   isMilestone,
   Priority,
   unchanged,
-} from '../../../../narration/captionRule.ts';
-import { createFaultRules } from '../../../../narration/faultCaptions.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { getActiveFaults } from '../../../../narration/timelineQueries.ts';
-import { formatOrdinal } from '../../../../narration/wording.ts';
-import { getDataOrDisk, getProcess, getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address, EntryOf } from '../../../../simulation/kernel/types.ts';
-import { sumBy } from '../../../../utils/math.ts';
-import { capitalize } from '../../../../utils/text.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
-import { TRANSIENT_REASON } from '../../../shared/model/workItem.ts';
+} from '#engine/narration/captionRule.ts';
+import { createFaultRules } from '#engine/narration/faultCaptions.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { getActiveFaults } from '#engine/narration/timelineQueries.ts';
+import { formatOrdinal } from '#engine/narration/wording.ts';
+import { getDataOrDisk, getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address, EntryOf } from '#engine/simulation/kernel/types.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
+import { TRANSIENT_REASON } from '../../../common/model/workItem.ts';
 import { REPEATED_REASON } from '../../model/protocol/asRecorded.ts';
 import { formatReason } from '../../model/protocol/formatReason.ts';
 import { BATCH_FAILED_REASON } from '../../model/protocol/handBack.ts';

@@ -1,6 +1,6 @@
-import { formatCounted } from '../../../../format/format.ts';
-import type { CaptionContext } from '../../../../narration/captionContext.ts';
-import { formatJobs } from '../../../../narration/wording.ts';
+import { formatCounted } from '#common/format/format.ts';
+import type { CaptionContext } from '#engine/narration/captionContext.ts';
+import { formatJobs } from '#engine/narration/wording.ts';
 import type { WorkQueue } from '../../model/types.ts';
 
 /* What captions call jobs. The cards of a bulk import have no numbers, so captions give none either. */

@@ -1,7 +1,7 @@
-import { formatCounted } from '../../../../format/format.ts';
-import { type CaptionRule, createRuleBuilder, Priority } from '../../../../narration/captionRule.ts';
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { type CaptionRule, createRuleBuilder, Priority } from '#engine/narration/captionRule.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
 import { isFair } from '../../model/parameters.ts';
 import { formatCallRate } from '../../model/protocol/formatReason.ts';
 import type { WorkQueue } from '../../model/types.ts';

@@ -1,10 +1,10 @@
-import { formatMs } from '../../../../format/duration.ts';
-import { agree, type CaptionContext, getAddresses } from '../../../../narration/captionContext.ts';
-import { type CaptionRule, createRuleBuilder, Priority } from '../../../../narration/captionRule.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address, EntryOf } from '../../../../simulation/kernel/types.ts';
-import { capitalize } from '../../../../utils/text.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { agree, type CaptionContext, getAddresses } from '#engine/narration/captionContext.ts';
+import { type CaptionRule, createRuleBuilder, Priority } from '#engine/narration/captionRule.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address, EntryOf } from '#engine/simulation/kernel/types.ts';
 import type { WorkQueue } from '../../model/types.ts';
 import { findIgnoredSignal, findRunningAttempt, getItemId } from '../runQueries.ts';
 import { nameJob, nameJobs } from './jobNames.ts';

@@ -1,11 +1,11 @@
-import { formatProcedure } from '../../../../failures/advice.ts';
-import { describeDrain, estimateDrain } from '../../../../failures/drain.ts';
-import { SILENCING_FAULTS } from '../../../../failures/faults.ts';
-import { capacityFor, HEADROOM, SECOND_MS } from '../../../../failures/formulas.ts';
-import { formatExactMs, formatMs } from '../../../../format/duration.ts';
-import { formatCounted, formatRate } from '../../../../format/format.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { maxOf, round1, sumBy } from '../../../../utils/math.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { formatCounted, formatRate } from '#common/format/format.ts';
+import { maxOf, round1, sumBy } from '#common/utils/math.ts';
+import { formatProcedure } from '#engine/failures/advice.ts';
+import { describeDrain, estimateDrain } from '#engine/failures/drain.ts';
+import { SILENCING_FAULTS } from '#engine/failures/faults.ts';
+import { capacityFor, HEADROOM, SECOND_MS } from '#engine/failures/formulas.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
 import type { Params } from '../../model/parameters.ts';
 import { getTransientRate } from './failedAttempts.ts';
 import {

@@ -1,5 +1,5 @@
-import { formatProcesses, timeLink } from '../../../../narration/wording.ts';
-import { sumBy } from '../../../../utils/math.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { formatProcesses, timeLink } from '#engine/narration/wording.ts';
 import { formatTimes } from './failedAttempts.ts';
 import { oncePerRun } from './jobs.ts';
 import { MIN_DELIVERIES } from './retryFixes.ts';

@@ -1,10 +1,10 @@
-import { SILENCING_FAULTS, separates } from '../../../../failures/faults.ts';
-import { timeoutFor } from '../../../../failures/formulas.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { isKind } from '../../../../simulation/kernel/trace.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import { maxOf } from '../../../../utils/math.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+import { maxOf } from '#common/utils/math.ts';
+import { SILENCING_FAULTS, separates } from '#engine/failures/faults.ts';
+import { timeoutFor } from '#engine/failures/formulas.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { isKind } from '#engine/simulation/kernel/trace.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
 import type { Params } from '../../model/parameters.ts';
 import { TIMED_OUT_REASON } from '../../model/protocol/worker.ts';
 import type { WorkQueueAttempt, WorkQueueEvidence, WorkQueueFault } from './types.ts';

@@ -1,10 +1,10 @@
-import { formatProcedure } from '../../../../failures/advice.ts';
-import { capacityFor, SECOND_MS } from '../../../../failures/formulas.ts';
-import { formatMs } from '../../../../format/duration.ts';
-import { formatCounted, formatRate } from '../../../../format/format.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import { maxOf } from '../../../../utils/math.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatCounted, formatRate } from '#common/format/format.ts';
+import { maxOf } from '#common/utils/math.ts';
+import { formatProcedure } from '#engine/failures/advice.ts';
+import { capacityFor, SECOND_MS } from '#engine/failures/formulas.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { timeLink } from '#engine/narration/wording.ts';
 import { isFair } from '../../model/parameters.ts';
 import { formatCallRate } from '../../model/protocol/formatReason.ts';
 import { getStoreLimit } from '../../model/protocol/tokenBucket.ts';

@@ -1,6 +1,6 @@
-import type { RunHistory } from '../../../../narration/runHistory.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import type { KernelEntry } from '../../../../simulation/kernel/types.ts';
+import type { RunHistory } from '#engine/narration/runHistory.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import type { KernelEntry } from '#engine/simulation/kernel/types.ts';
 import { ASSUMED_CRASH, findLoggedOutageStart, getLoggedJobs, isAssumedCrash } from '../importedLog.ts';
 import { findOutage } from './failedAttempts.ts';
 import type { WorkQueueEvidence, WorkQueueFailure } from './types.ts';

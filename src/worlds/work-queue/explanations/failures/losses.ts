@@ -1,9 +1,9 @@
-import { timeoutFor } from '../../../../failures/formulas.ts';
-import { formatExactMs, formatMs } from '../../../../format/duration.ts';
-import { formatCounted } from '../../../../format/format.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { formatJobs } from '../../../../narration/wording.ts';
-import { capitalize } from '../../../../utils/text.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { timeoutFor } from '#engine/failures/formulas.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { formatJobs } from '#engine/narration/wording.ts';
 import { addWorkers, findOverload } from './capacity.ts';
 import { crashesWorkers } from './crashLoops.ts';
 import { getFailedAttempts, getPoisonIds, getTransientRate } from './failedAttempts.ts';

@@ -1,4 +1,4 @@
-import type { FixTexts } from '../../../../failures/failureTexts.ts';
+import type { FixTexts } from '#engine/failures/failureTexts.ts';
 
 /* Steps that a detector's advice quotes without the rest of their procedure. */
 export const REPLICATE_JOBS = 'Use a queue that replicates its jobs, or keep them in an outbox until they are done.';

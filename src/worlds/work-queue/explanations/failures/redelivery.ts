@@ -1,10 +1,10 @@
-import { SILENCING_FAULTS, separates } from '../../../../failures/faults.ts';
-import { HEADROOM, SECOND_MS, timeoutFor } from '../../../../failures/formulas.ts';
-import { formatExactMs, formatMs } from '../../../../format/duration.ts';
-import { formatShare } from '../../../../format/format.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import { capitalize } from '../../../../utils/text.ts';
-import { RESULT_STORE } from '../../../shared/model/addresses.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { formatShare } from '#common/format/format.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { SILENCING_FAULTS, separates } from '#engine/failures/faults.ts';
+import { HEADROOM, SECOND_MS, timeoutFor } from '#engine/failures/formulas.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import { RESULT_STORE } from '../../../common/model/addresses.ts';
 import type { Params } from '../../model/parameters.ts';
 import { STORE_NO_ANSWER_REASON } from '../../model/protocol/worker.ts';
 import type { Entry } from '../../model/types.ts';

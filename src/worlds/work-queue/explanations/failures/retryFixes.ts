@@ -1,5 +1,5 @@
-import { DAY_MS, HEADROOM, MINUTE_MS, roundDown, SECOND_MS } from '../../../../failures/formulas.ts';
-import { clamp } from '../../../../utils/math.ts';
+import { clamp } from '#common/utils/math.ts';
+import { DAY_MS, HEADROOM, MINUTE_MS, roundDown, SECOND_MS } from '#engine/failures/formulas.ts';
 import type { Params } from '../../model/parameters.ts';
 import { waitsBetweenAttempts } from '../../model/protocol/waits.ts';
 import type { WorkQueueFix } from './types.ts';

@@ -1,7 +1,7 @@
-import type { TracedHarm } from '../../../../failures/failure.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { durationHarm, SEVERITY } from '../../../../simulation/scenarios/harm.ts';
-import { maxOf } from '../../../../utils/math.ts';
+import { maxOf } from '#common/utils/math.ts';
+import type { TracedHarm } from '#engine/failures/failure.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { durationHarm, SEVERITY } from '#engine/simulation/scenarios/harm.ts';
 import type { WorkQueue } from '../../model/types.ts';
 
 /** The longest time from a job's arrival to its first outcome. One stranded job among many is in no percentile. */

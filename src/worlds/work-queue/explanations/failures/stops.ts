@@ -1,8 +1,8 @@
-import { formatProcedure } from '../../../../failures/advice.ts';
-import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../../failures/formulas.ts';
-import { formatExactMs, formatMs } from '../../../../format/duration.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { timeLink } from '../../../../narration/wording.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { formatProcedure } from '#engine/failures/advice.ts';
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '#engine/failures/formulas.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { timeLink } from '#engine/narration/wording.ts';
 import type { Params } from '../../model/parameters.ts';
 import { acksBeforeWork } from '../../model/protocol/worker.ts';
 import { getAttemptMs, getDeliveries, getHoldMs, getLongestJobMs, isVictim, timeoutWithin } from './jobs.ts';

@@ -1,7 +1,7 @@
-import { batchSizeFor, HOUR_MS, MINUTE_MS, roundDown } from '../../../../failures/formulas.ts';
-import { formatExactMs, formatMs, formatMsPair } from '../../../../format/duration.ts';
-import { formatCounted } from '../../../../format/format.ts';
-import { sumBy } from '../../../../utils/math.ts';
+import { formatExactMs, formatMs, formatMsPair } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { sumBy } from '#common/utils/math.ts';
+import { batchSizeFor, HOUR_MS, MINUTE_MS, roundDown } from '#engine/failures/formulas.ts';
 import type { Params } from '../../model/parameters.ts';
 import { acksBeforeWork } from '../../model/protocol/worker.ts';
 import {

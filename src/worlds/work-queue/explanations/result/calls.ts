@@ -1,7 +1,7 @@
 import { max } from 'd3-array';
-import { formatMs } from '../../../../format/duration.ts';
-import type { ResultFact } from '../../../../scene/result/fact.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
+import { formatMs } from '#common/format/duration.ts';
+import type { ResultFact } from '#engine/scene/result/fact.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 import type { Entry } from '../../model/types.ts';
 import { countEffects, type Job } from './jobs.ts';
 

@@ -1,7 +1,7 @@
-import type { WorldFacts } from '../../../../scene/result/fact.ts';
-import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
-import type { Address, TraceEntry } from '../../../../simulation/kernel/types.ts';
-import { BROKER, DEPENDENCY, RESULT_STORE } from '../../../shared/model/addresses.ts';
+import type { WorldFacts } from '#engine/scene/result/fact.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Address, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { BROKER, DEPENDENCY, RESULT_STORE } from '../../../common/model/addresses.ts';
 import type { Entry, Kind } from '../../model/types.ts';
 import { getCallFacts } from './calls.ts';
 import { getJobLaneFacts } from './jobLanes.ts';

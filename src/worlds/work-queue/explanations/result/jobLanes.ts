@@ -1,10 +1,10 @@
 import { greatest, group } from 'd3-array';
-import { formatDuration } from '../../../../format/duration.ts';
-import { formatTimes } from '../../../../format/inWords.ts';
-import { FACT_SEVERITY, type ResultFact } from '../../../../scene/result/fact.ts';
-import { formatTimesDone, nameOrCount } from '../../../../scene/result/factText.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
-import { capitalize } from '../../../../utils/text.ts';
+import { formatDuration } from '#common/format/duration.ts';
+import { formatTimes } from '#common/format/inWords.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { FACT_SEVERITY, type ResultFact } from '#engine/scene/result/fact.ts';
+import { formatTimesDone, nameOrCount } from '#engine/scene/result/factText.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 import type { Entry } from '../../model/types.ts';
 import { type Attempt, countEffects, isDeadLetter, isLost, type Job } from './jobs.ts';
 

@@ -1,5 +1,5 @@
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import type { Entry } from '../../model/types.ts';
 
 export type Delivery = {

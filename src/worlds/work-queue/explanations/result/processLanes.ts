@@ -1,9 +1,9 @@
-import { formatMs } from '../../../../format/duration.ts';
-import type { ResultFact } from '../../../../scene/result/fact.ts';
-import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
-import { capitalize } from '../../../../utils/text.ts';
-import { BROKER, RESULT_STORE } from '../../../shared/model/addresses.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { capitalize } from '#common/utils/text.ts';
+import type { ResultFact } from '#engine/scene/result/fact.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { BROKER, RESULT_STORE } from '../../../common/model/addresses.ts';
 import type { Attempt, Delivery, Job } from './jobs.ts';
 
 /** A job's way through the queue, the workers and the album, each in its own lane. */

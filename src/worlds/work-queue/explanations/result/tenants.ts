@@ -1,8 +1,8 @@
 import { greatest } from 'd3-array';
-import type { ResultFact } from '../../../../scene/result/fact.ts';
-import { formatLength } from '../../../../scene/result/periods.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+import type { ResultFact } from '#engine/scene/result/fact.ts';
+import { formatLength } from '#engine/scene/result/periods.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
 import type { Job } from './jobs.ts';
 
 /** In a run with a bulk import: whose jobs the workers did, and the longest wait of another tenant. */

@@ -1,18 +1,18 @@
-import { formatExactMs } from '../../../../format/duration.ts';
-import { joinSentences } from '../../../../narration/lostContact.ts';
-import { findObstacle } from '../../../../narration/obstacles.ts';
-import { cite } from '../../../../narration/runHistory.ts';
-import { power } from '../../../../simulation/kernel/mathematics.ts';
-import type { Sentences } from '../../../shared/explanations/faultExplanations.ts';
-import { describeFaults, type Impediments } from '../../../shared/explanations/jobImpediments.ts';
-import { findOverload, type Overload, type Pool } from '../../../shared/explanations/overload.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import { joinSentences } from '#engine/narration/lostContact.ts';
+import { findObstacle } from '#engine/narration/obstacles.ts';
+import { cite } from '#engine/narration/runHistory.ts';
+import { power } from '#engine/simulation/kernel/mathematics.ts';
+import type { Sentences } from '../../../common/explanations/faultExplanations.ts';
+import { describeFaults, type Impediments } from '../../../common/explanations/jobImpediments.ts';
+import { findOverload, type Overload, type Pool } from '../../../common/explanations/overload.ts';
 import {
   describeCauses,
   describeFlow,
   describePoolCapacity,
   isPoolFault,
-} from '../../../shared/explanations/overloadSentences.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+} from '../../../common/explanations/overloadSentences.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
 import type { Params } from '../../model/parameters.ts';
 import type { WorkQueue } from '../../model/types.ts';
 import { isStoreDown } from '../../model/userActions.ts';

@@ -1,7 +1,7 @@
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import type { Reason } from '../../../../narration/why.ts';
-import { formatJobs, timeLink } from '../../../../narration/wording.ts';
-import { NOW } from '../../../shared/explanations/faultExplanations.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import type { Reason } from '#engine/narration/why.ts';
+import { formatJobs, timeLink } from '#engine/narration/wording.ts';
+import { NOW } from '../../../common/explanations/faultExplanations.ts';
 import { formatReason } from '../../model/protocol/formatReason.ts';
 import type { WorkQueue } from '../../model/types.ts';
 import { getItemId, getWorkers } from '../runQueries.ts';

@@ -1,5 +1,5 @@
-import type { TraceEntry } from '../../../../simulation/kernel/types.ts';
-import { NOW } from '../../../shared/explanations/faultExplanations.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { NOW } from '../../../common/explanations/faultExplanations.ts';
 import { getOtherDeliveries, type WorkQueueMessage } from '../../model/protocol/messages.ts';
 import type { Entry, WorkQueueHistory } from './types.ts';
 

@@ -1,16 +1,16 @@
-import { formatTimes } from '../../../../format/inWords.ts';
-import { cite } from '../../../../narration/runHistory.ts';
-import type { Reason } from '../../../../narration/why.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import type { TraceEntry } from '../../../../simulation/kernel/types.ts';
-import { explainDowntime, type Sentences, UNKNOWN_CAUSE } from '../../../shared/explanations/faultExplanations.ts';
-import { explainUndelivered } from '../../../shared/explanations/jobImpediments.ts';
+import { formatTimes } from '#common/format/inWords.ts';
+import { cite } from '#engine/narration/runHistory.ts';
+import type { Reason } from '#engine/narration/why.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { explainDowntime, type Sentences, UNKNOWN_CAUSE } from '../../../common/explanations/faultExplanations.ts';
+import { explainUndelivered } from '../../../common/explanations/jobImpediments.ts';
 import {
   explainIgnoredRepeat,
   type NoDuplicatesReason,
   toNoDuplicatesReason,
-} from '../../../shared/explanations/noDuplicates.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+} from '../../../common/explanations/noDuplicates.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
 import { formatReason } from '../../model/protocol/formatReason.ts';
 import type { WorkQueue } from '../../model/types.ts';
 import { getItemId } from '../runQueries.ts';

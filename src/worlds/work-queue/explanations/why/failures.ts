@@ -1,15 +1,15 @@
-import { formatExactMs } from '../../../../format/duration.ts';
-import { formatCounted } from '../../../../format/format.ts';
-import { decidedBy } from '../../../../narration/decidingSettings.ts';
-import { joinSentences } from '../../../../narration/lostContact.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import type { Reason } from '../../../../narration/why.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import { withArticle } from '../../../../utils/text.ts';
-import { formatPercent, type Sentences } from '../../../shared/explanations/faultExplanations.ts';
-import { afterFaults, describeFaults } from '../../../shared/explanations/jobImpediments.ts';
-import { DEPENDENCY, RESULT_STORE } from '../../../shared/model/addresses.ts';
-import { TRANSIENT_REASON, VISIBILITY_TIMEOUT_REASON } from '../../../shared/model/workItem.ts';
+import { formatExactMs } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { withArticle } from '#common/utils/text.ts';
+import { decidedBy } from '#engine/narration/decidingSettings.ts';
+import { joinSentences } from '#engine/narration/lostContact.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import type { Reason } from '#engine/narration/why.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import { formatPercent, type Sentences } from '../../../common/explanations/faultExplanations.ts';
+import { afterFaults, describeFaults } from '../../../common/explanations/jobImpediments.ts';
+import { DEPENDENCY, RESULT_STORE } from '../../../common/model/addresses.ts';
+import { TRANSIENT_REASON, VISIBILITY_TIMEOUT_REASON } from '../../../common/model/workItem.ts';
 import { REPEATED_REASON } from '../../model/protocol/asRecorded.ts';
 import { formatReason } from '../../model/protocol/formatReason.ts';
 import {

@@ -1,4 +1,4 @@
-import type { Sentences } from '../../../shared/explanations/faultExplanations.ts';
+import type { Sentences } from '../../../common/explanations/faultExplanations.ts';
 import { explainReturnWithBatch } from './batches.ts';
 import { explainCutOff } from './stops.ts';
 import type { Entry, WorkQueueHistory } from './types.ts';

@@ -1,10 +1,10 @@
-import { formatMs } from '../../../../format/duration.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import { findRecovery, getActiveFaults } from '../../../../narration/timelineQueries.ts';
-import type { Address, TraceEntry } from '../../../../simulation/kernel/types.ts';
-import { NOW } from '../../../shared/explanations/faultExplanations.ts';
-import { findSubmissionImpediments } from '../../../shared/explanations/jobExplanations.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import { findRecovery, getActiveFaults } from '#engine/narration/timelineQueries.ts';
+import type { Address, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { NOW } from '../../../common/explanations/faultExplanations.ts';
+import { findSubmissionImpediments } from '../../../common/explanations/jobExplanations.ts';
 import {
   findDowntimes,
   findMessageImpediments,
@@ -13,8 +13,8 @@ import {
   findTrafficImpediments,
   type Impediments,
   isBetween,
-} from '../../../shared/explanations/jobImpediments.ts';
-import { BROKER, DEPENDENCY, RESULT_STORE } from '../../../shared/model/addresses.ts';
+} from '../../../common/explanations/jobImpediments.ts';
+import { BROKER, DEPENDENCY, RESULT_STORE } from '../../../common/model/addresses.ts';
 import { isAboutItem } from '../runQueries.ts';
 import { traceDelivery } from './deliveries.ts';
 import type { Entry, WorkQueueHistory } from './types.ts';

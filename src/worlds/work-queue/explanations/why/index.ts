@@ -1,5 +1,5 @@
-import type { Reasons } from '../../../../narration/why.ts';
-import { explainFailedSubmission } from '../../../shared/explanations/jobExplanations.ts';
+import type { Reasons } from '#engine/narration/why.ts';
+import { explainFailedSubmission } from '../../../common/explanations/jobExplanations.ts';
 import type { WorkQueue } from '../../model/types.ts';
 import { isAboutItem } from '../runQueries.ts';
 import { describeCapacity } from './backlog.ts';

@@ -1,22 +1,22 @@
-import { formatMs } from '../../../../format/duration.ts';
-import { formatTimes } from '../../../../format/inWords.ts';
-import { findObstacle, findProcessObstacle } from '../../../../narration/obstacles.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import type { Reason } from '../../../../narration/why.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import { microsToMs } from '../../../../simulation/kernel/time.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatTimes } from '#common/format/inWords.ts';
+import { findObstacle, findProcessObstacle } from '#engine/narration/obstacles.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import type { Reason } from '#engine/narration/why.ts';
+import { timeLink } from '#engine/narration/wording.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
 import {
   explainDrop,
   explainSlowdown,
   findDrop,
   NOW,
   type Sentences,
-} from '../../../shared/explanations/faultExplanations.ts';
-import { explainNotQueued } from '../../../shared/explanations/jobExplanations.ts';
-import { afterFaults, withFaults } from '../../../shared/explanations/jobImpediments.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+} from '../../../common/explanations/faultExplanations.ts';
+import { explainNotQueued } from '../../../common/explanations/jobExplanations.ts';
+import { afterFaults, withFaults } from '../../../common/explanations/jobImpediments.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
 import { formatReason } from '../../model/protocol/formatReason.ts';
 import type { QueueMessage } from '../../model/protocol/index.ts';
 import { getCarriedItem } from '../../model/protocol/messages.ts';

@@ -1,7 +1,7 @@
-import { formatCounted } from '../../../../format/format.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
 import { isFair } from '../../model/parameters.ts';
 import { formatCallRate } from '../../model/protocol/formatReason.ts';
 import type { QueueMessage } from '../../model/protocol/queueMessage.ts';

@@ -1,17 +1,17 @@
-import { formatMs } from '../../../../format/duration.ts';
-import { findPendingSignal, findSignal, type Signal } from '../../../../narration/plannedStops.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
-import type { Reason } from '../../../../narration/why.ts';
-import { formatJobs, timeLink } from '../../../../narration/wording.ts';
-import { microsToMs } from '../../../../simulation/kernel/time.ts';
-import type { TraceEntry } from '../../../../simulation/kernel/types.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { findPendingSignal, findSignal, type Signal } from '#engine/narration/plannedStops.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
+import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
+import type { Reason } from '#engine/narration/why.ts';
+import { formatJobs, timeLink } from '#engine/narration/wording.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
 import {
   explainDowntime,
   explainSlowdown,
   NOW,
   type Sentences,
-} from '../../../shared/explanations/faultExplanations.ts';
+} from '../../../common/explanations/faultExplanations.ts';
 import type { WorkQueue } from '../../model/types.ts';
 import { ASSUMED_CRASH, isAssumedCrash } from '../importedLog.ts';
 import {

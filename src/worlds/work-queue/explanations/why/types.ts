@@ -1,5 +1,5 @@
-import type { RunHistory } from '../../../../narration/runHistory.ts';
-import type { EntryOf, TraceEntry } from '../../../../simulation/kernel/types.ts';
+import type { RunHistory } from '#engine/narration/runHistory.ts';
+import type { EntryOf, TraceEntry } from '#engine/simulation/kernel/types.ts';
 import type { WorkQueue } from '../../model/types.ts';
 
 export type WorkQueueHistory = RunHistory<WorkQueue>;

@@ -1,5 +1,5 @@
-import { formatExactMs, formatMs } from '../../../../format/duration.ts';
-import { findObstacle } from '../../../../narration/obstacles.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
+import { findObstacle } from '#engine/narration/obstacles.ts';
 import {
   type Backlog,
   findLostMessageWait,
@@ -12,10 +12,10 @@ import {
   type MeterQuestion,
   type Wait,
   waitsFor,
-} from '../../../../narration/waits.ts';
-import type { Address, Micros, TraceEntry } from '../../../../simulation/kernel/types.ts';
-import { explainSlowdown, NOW } from '../../../shared/explanations/faultExplanations.ts';
-import { findRaisedLoss } from '../../../shared/explanations/jobImpediments.ts';
+} from '#engine/narration/waits.ts';
+import type { Address, Micros, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { explainSlowdown, NOW } from '../../../common/explanations/faultExplanations.ts';
+import { findRaisedLoss } from '../../../common/explanations/jobImpediments.ts';
 import {
   explainTroubles,
   findCallWait,
@@ -23,8 +23,8 @@ import {
   findStoppedWorker,
   findUploadWait,
   toUnfinishedJobs,
-} from '../../../shared/explanations/jobWaits.ts';
-import { BROKER, DEPENDENCY } from '../../../shared/model/addresses.ts';
+} from '../../../common/explanations/jobWaits.ts';
+import { BROKER, DEPENDENCY } from '../../../common/model/addresses.ts';
 import { type WorkQueueTotals, workQueueTotals } from '../../model/metrics/totals.ts';
 import type { QueueMessage } from '../../model/protocol/index.ts';
 import { getCarriedItem } from '../../model/protocol/messages.ts';

@@ -1,7 +1,7 @@
-import type { Checker } from '../../../../simulation/invariants/checker.ts';
-import { getDataOrDisk, getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+import type { Checker } from '#engine/simulation/invariants/checker.ts';
+import { getDataOrDisk, getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
 import type { BrokerDisk } from '../protocol/index.ts';
 import type { WorkQueue } from '../types.ts';
 

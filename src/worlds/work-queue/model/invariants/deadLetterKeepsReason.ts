@@ -1,6 +1,6 @@
-import type { Checker } from '../../../../simulation/invariants/checker.ts';
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
+import type { Checker } from '#engine/simulation/invariants/checker.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 import { DEAD_LETTER_QUEUE } from '../protocol/index.ts';
 import type { WorkQueue } from '../types.ts';
 

@@ -1,4 +1,4 @@
-import type { Checker } from '../../../../simulation/invariants/checker.ts';
+import type { Checker } from '#engine/simulation/invariants/checker.ts';
 import { conservation } from './conservation.ts';
 import { deadLetterKeepsReason } from './deadLetterKeepsReason.ts';
 import { noDuplicateEffects } from './noDuplicateEffects.ts';

@@ -1,5 +1,5 @@
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import { eachJobTakesEffectOnce } from '../../../shared/model/eachJobTakesEffectOnce.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import { eachJobTakesEffectOnce } from '../../../common/model/eachJobTakesEffectOnce.ts';
 
 /** A replay stores each job once, whatever its log shows. So if the log ran a job twice, the run proves nothing. */
 export const noDuplicateEffects: typeof eachJobTakesEffectOnce = {

@@ -1,5 +1,5 @@
-import type { Checker } from '../../../../simulation/invariants/checker.ts';
-import { capitalize } from '../../../../utils/text.ts';
+import { capitalize } from '#common/utils/text.ts';
+import type { Checker } from '#engine/simulation/invariants/checker.ts';
 import { type TrackedKind, type WorkTracker, workTrackerFold } from '../protocol/index.ts';
 import type { WorkQueue } from '../types.ts';
 

@@ -1,6 +1,7 @@
-import { formatTimes } from '../../../../format/inWords.ts';
-import { getDataOrDisk, getProcess, getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address, WorldView } from '../../../../simulation/kernel/types.ts';
+import { formatTimes } from '#common/format/inWords.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { getDataOrDisk, getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { Address, WorldView } from '#engine/simulation/kernel/types.ts';
 import {
   assignJobLocations,
   type JobLocation,
@@ -8,10 +9,9 @@ import {
   type LocationCandidates,
   lostJobs,
   toJobLocation,
-} from '../../../../simulation/metrics/jobLocations.ts';
-import { capitalize } from '../../../../utils/text.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
-import { doneJobs, hasResult } from '../../../shared/model/doneJobs.ts';
+} from '#engine/simulation/metrics/jobLocations.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
+import { doneJobs, hasResult } from '../../../common/model/doneJobs.ts';
 import { formatReason } from '../protocol/formatReason.ts';
 import { type BrokerDisk, DEAD_LETTER_QUEUE, getDeadLetters, type QueueMessage } from '../protocol/index.ts';
 import type { RedriveCommand } from '../protocol/messages.ts';

@@ -1,16 +1,11 @@
-import { type ChunkedVector, emptyVector } from '../../../../simulation/kernel/chunkedVector.ts';
-import { emptyMap, type PersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
-import { getDataOrDisk, getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import { MICROS_PER_SECOND } from '../../../../simulation/kernel/time.ts';
-import type { Address, Fold, Micros, TraceEntry, WorldView } from '../../../../simulation/kernel/types.ts';
-import { defineCounters } from '../../../../simulation/metrics/counters.ts';
-import {
-  addDuration,
-  type Durations,
-  emptyDurations,
-  slideWindow,
-} from '../../../../simulation/metrics/slidingWindow.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+import { type ChunkedVector, emptyVector } from '#engine/simulation/kernel/chunkedVector.ts';
+import { emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
+import { getDataOrDisk, getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import { MICROS_PER_SECOND } from '#engine/simulation/kernel/time.ts';
+import type { Address, Fold, Micros, TraceEntry, WorldView } from '#engine/simulation/kernel/types.ts';
+import { defineCounters } from '#engine/simulation/metrics/counters.ts';
+import { addDuration, type Durations, emptyDurations, slideWindow } from '#engine/simulation/metrics/slidingWindow.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
 import { REPEATED_REASON } from '../protocol/asRecorded.ts';
 import {
   countDeadLetters,

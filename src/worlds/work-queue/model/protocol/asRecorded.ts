@@ -1,14 +1,14 @@
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Env } from '../../../../simulation/kernel/types.ts';
-import type { RecordedAttempt, RecordedOutcomes } from '../../../shared/model/recordedJobs.ts';
-import { attemptFails, TRANSIENT_REASON } from '../../../shared/model/workItem.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Env } from '#engine/simulation/kernel/types.ts';
+import type { RecordedAttempt, RecordedOutcomes } from '../../../common/model/recordedJobs.ts';
+import { attemptFails, TRANSIENT_REASON } from '../../../common/model/workItem.ts';
 import type { Params } from '../parameters.ts';
 import type { LeasedJob } from './leasedJob.ts';
 import { getRetryStrategy } from './retries/index.ts';
 import type { AfterFailure } from './retryStrategy.ts';
 
 /*
- * How a worker treats a job of an imported log (`worlds/shared/recordedJobs.ts`). While `asRecorded` is on, each attempt is replayed from
+ * How a worker treats a job of an imported log (`worlds/common/recordedJobs.ts`). While `asRecorded` is on, each attempt is replayed from
  * the log. After that, the parameters decide what follows a failure, but the job keeps its recorded duration.
  */
 

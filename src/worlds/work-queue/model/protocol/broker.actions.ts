@@ -1,8 +1,8 @@
-import { emptyMap } from '../../../../simulation/kernel/persistentMap.ts';
-import { microsToMs, msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import type { BaseEvent, EventOf, ResultOf } from '../../../../simulation/machines/typedMachine.ts';
-import { VISIBILITY_TIMEOUT_REASON } from '../../../shared/model/workItem.ts';
+import { emptyMap } from '#engine/simulation/kernel/persistentMap.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import type { BaseEvent, EventOf, ResultOf } from '#engine/simulation/machines/typedMachine.ts';
+import { VISIBILITY_TIMEOUT_REASON } from '../../../common/model/workItem.ts';
 import { type BrokerData, type BrokerSpec, emptyQueue, withFailure } from './broker.ts';
 import { BrokerTransaction } from './brokerTransaction.ts';
 import type { LeaseRequest, ReceiptHandle } from './messages.ts';

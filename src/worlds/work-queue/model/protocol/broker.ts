@@ -1,7 +1,7 @@
-import { createDeque, emptyDeque, type PersistentDeque } from '../../../../simulation/kernel/persistentDeque.ts';
-import { emptyMap, type PersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
-import type { SubmitReply, SubmitRequest } from '../../../shared/model/messages.ts';
+import { createDeque, emptyDeque, type PersistentDeque } from '#engine/simulation/kernel/persistentDeque.ts';
+import { emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import type { SubmitReply, SubmitRequest } from '../../../common/model/messages.ts';
 import { isFair, type Params } from '../parameters.ts';
 import type { BrokerFact } from './facts.ts';
 import type { BrokerReply, BrokerRequest, FromDeadLetterQueue, ToDeadLetterQueue } from './messages.ts';

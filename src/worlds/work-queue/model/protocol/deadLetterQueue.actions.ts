@@ -1,7 +1,7 @@
-import { MICROS_PER_SECOND, msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Env, Micros } from '../../../../simulation/kernel/types.ts';
-import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../../simulation/machines/typedMachine.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+import { MICROS_PER_SECOND, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Env, Micros } from '#engine/simulation/kernel/types.ts';
+import type { BaseEvent, EffectOf, EventOf, ResultOf } from '#engine/simulation/machines/typedMachine.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
 import type { Params } from '../parameters.ts';
 import {
   appendLetter,

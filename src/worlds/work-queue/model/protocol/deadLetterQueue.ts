@@ -1,5 +1,5 @@
-import { emptyMap, type PersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
+import { emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../parameters.ts';
 import type { BrokerDisk } from './broker.ts';
 import type { DeadLetterFact } from './facts.ts';

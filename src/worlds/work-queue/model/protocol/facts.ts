@@ -1,5 +1,5 @@
-import type { Address } from '../../../../simulation/kernel/types.ts';
-import type { ItemRefusedFact } from '../../../shared/model/messages.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import type { ItemRefusedFact } from '../../../common/model/messages.ts';
 import type { DeleteReason, LeaseRequest } from './messages.ts';
 import type { AfterFailure } from './retryStrategy.ts';
 

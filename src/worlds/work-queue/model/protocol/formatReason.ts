@@ -1,4 +1,4 @@
-import { TRANSIENT_REASON } from '../../../shared/model/workItem.ts';
+import { TRANSIENT_REASON } from '../../../common/model/workItem.ts';
 import { RECORDED_REASON } from './asRecorded.ts';
 import { POISON_REASON, STORE_NO_ANSWER_REASON } from './worker.ts';
 

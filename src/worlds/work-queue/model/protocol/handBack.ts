@@ -1,5 +1,5 @@
-import type { EffectOf } from '../../../../simulation/machines/typedMachine.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+import type { EffectOf } from '#engine/simulation/machines/typedMachine.ts';
+import { BROKER } from '../../../common/model/addresses.ts';
 import type { LeasedJob } from './leasedJob.ts';
 import type { HandBack } from './queueMessage.ts';
 import { receiptHandle, type WorkerSpec } from './worker.ts';

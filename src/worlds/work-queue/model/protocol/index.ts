@@ -1,15 +1,15 @@
 /** The work queue: producers, a broker with its dead-letter queue, workers, the photo store they call, the results. */
 
-export { BROKER, DEPENDENCY, RESULT_STORE } from '../../../shared/model/addresses.ts';
-export { producer, producerMachine } from '../../../shared/model/producer.machine.ts';
-export type { ProducerData } from '../../../shared/model/producer.ts';
+export { BROKER, DEPENDENCY, RESULT_STORE } from '../../../common/model/addresses.ts';
+export { producer, producerMachine } from '../../../common/model/producer.machine.ts';
+export type { ProducerData } from '../../../common/model/producer.ts';
 export {
   resultStore,
   resultStoreMachine,
-} from '../../../shared/model/resultStore.machine.ts';
-export type { LedgerRow, ResultStoreData } from '../../../shared/model/resultStore.ts';
-export type { ImageWorkItem, JobOperation, WorkItem } from '../../../shared/model/workItem.ts';
-export { VISIBILITY_TIMEOUT_REASON } from '../../../shared/model/workItem.ts';
+} from '../../../common/model/resultStore.machine.ts';
+export type { LedgerRow, ResultStoreData } from '../../../common/model/resultStore.ts';
+export type { ImageWorkItem, JobOperation, WorkItem } from '../../../common/model/workItem.ts';
+export { VISIBILITY_TIMEOUT_REASON } from '../../../common/model/workItem.ts';
 export { broker, brokerMachine } from './broker.machine.ts';
 export type { BrokerCounts, BrokerData, BrokerDisk, Waiter } from './broker.ts';
 export { deadLetterQueue, deadLetterQueueMachine } from './deadLetterQueue.machine.ts';

@@ -1,5 +1,5 @@
-import type { Micros } from '../../../../simulation/kernel/types.ts';
-import type { ImageWorkItem } from '../../../shared/model/workItem.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { ImageWorkItem } from '../../../common/model/workItem.ts';
 import type { RetryStrategyId } from './retryStrategy.ts';
 
 /** A job that the broker has delivered to this worker. */

@@ -1,5 +1,5 @@
-import type { StoreReply, StoreRequest, SubmitReply, SubmitRequest } from '../../../shared/model/messages.ts';
-import type { ImageWorkItem } from '../../../shared/model/workItem.ts';
+import type { StoreReply, StoreRequest, SubmitReply, SubmitRequest } from '../../../common/model/messages.ts';
+import type { ImageWorkItem } from '../../../common/model/workItem.ts';
 import type { DeadLetter, Delivery, HandBack } from './queueMessage.ts';
 
 /*

@@ -1,5 +1,5 @@
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { EffectOf, EventOf, ResultOf } from '../../../../simulation/machines/typedMachine.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { EffectOf, EventOf, ResultOf } from '#engine/simulation/machines/typedMachine.ts';
 import type { PhotoStoreReply } from './messages.ts';
 import { type Call, NEW_PHOTO_STORE, type PhotoStoreData, type PhotoStoreSpec } from './photoStore.ts';
 import { getTimerId } from './timers.ts';

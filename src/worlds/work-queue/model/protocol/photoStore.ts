@@ -1,4 +1,4 @@
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../parameters.ts';
 import type { PhotoStoreFact } from './facts.ts';
 import type { PhotoStoreCommand, PhotoStoreReply, PhotoStoreRequest } from './messages.ts';

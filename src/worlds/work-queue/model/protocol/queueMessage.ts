@@ -1,5 +1,5 @@
-import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
-import type { ImageWorkItem } from '../../../shared/model/workItem.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import type { ImageWorkItem } from '../../../common/model/workItem.ts';
 
 /** The latest failure of a job, as far as the queue knows. */
 export type LastFailure = { readonly reason: string; readonly atMicros: Micros; readonly by: Address };

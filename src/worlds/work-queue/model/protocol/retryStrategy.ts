@@ -1,4 +1,4 @@
-import type { Env } from '../../../../simulation/kernel/types.ts';
+import type { Env } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../parameters.ts';
 
 /** The input of a retry strategy: a failed attempt. */

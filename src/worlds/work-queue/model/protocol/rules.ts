@@ -1,5 +1,5 @@
-import type { RuleHook } from '../../../../simulation/machines/ruleHook.ts';
-import { isJsonObject, type JsonObject } from '../../../../simulation/scenarios/json.ts';
+import type { RuleHook } from '#engine/simulation/machines/ruleHook.ts';
+import { isJsonObject, type JsonObject } from '#engine/simulation/scenarios/json.ts';
 
 /*
  * What a learner's rule may decide in this world. A question holds the arguments of the learner's function, by name and in

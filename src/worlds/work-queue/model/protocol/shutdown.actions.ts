@@ -1,5 +1,5 @@
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { EffectOf, EventOf, ResultOf } from '../../../../simulation/machines/typedMachine.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { EffectOf, EventOf, ResultOf } from '#engine/simulation/machines/typedMachine.ts';
 import { getItemIds, handBack, SHUTDOWN_REASON } from './handBack.ts';
 import type { LeasedJob } from './leasedJob.ts';
 import { toLeasedJobs } from './worker.actions.ts';

@@ -1,4 +1,4 @@
-import type { Env } from '../../../../simulation/kernel/types.ts';
+import type { Env } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../parameters.ts';
 
 /** The id in a timer's name: 12 for `expire:12`. */

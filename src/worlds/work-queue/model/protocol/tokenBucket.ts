@@ -1,5 +1,5 @@
-import { MICROS_PER_SECOND } from '../../../../simulation/kernel/time.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
+import { MICROS_PER_SECOND } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../parameters.ts';
 
 /** When a bucket will be full again, at one token for each interval. Whole numbers keep a run free of rounding errors. */

@@ -1,9 +1,9 @@
-import { invariant } from '../../../../simulation/kernel/invariant.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Env } from '../../../../simulation/kernel/types.ts';
-import { askLearnerRule } from '../../../../simulation/machines/ruleHook.ts';
-import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../../simulation/machines/typedMachine.ts';
-import { BROKER, DEPENDENCY, RESULT_STORE } from '../../../shared/model/addresses.ts';
+import { invariant } from '#engine/simulation/kernel/invariant.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Env } from '#engine/simulation/kernel/types.ts';
+import { askLearnerRule } from '#engine/simulation/machines/ruleHook.ts';
+import type { BaseEvent, EffectOf, EventOf, ResultOf } from '#engine/simulation/machines/typedMachine.ts';
+import { BROKER, DEPENDENCY, RESULT_STORE } from '../../../common/model/addresses.ts';
 import type { Params } from '../parameters.ts';
 import { decideAsRecorded } from './asRecorded.ts';
 import { BATCH_FAILED_REASON, getItemIds, handBack } from './handBack.ts';

@@ -1,8 +1,8 @@
-import { invariant } from '../../../../simulation/kernel/invariant.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Env } from '../../../../simulation/kernel/types.ts';
-import type { StoreReply, StoreRequest } from '../../../shared/model/messages.ts';
-import { attemptFails, type ImageWorkItem, TRANSIENT_REASON } from '../../../shared/model/workItem.ts';
+import { invariant } from '#engine/simulation/kernel/invariant.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Env } from '#engine/simulation/kernel/types.ts';
+import type { StoreReply, StoreRequest } from '../../../common/model/messages.ts';
+import { attemptFails, type ImageWorkItem, TRANSIENT_REASON } from '../../../common/model/workItem.ts';
 import type { Params } from '../parameters.ts';
 import { type PlannedAttempt, recordedAttempt } from './asRecorded.ts';
 import type { WorkerFact } from './facts.ts';

@@ -1,8 +1,8 @@
-import { formatCounted } from '../../../../format/format.ts';
-import { areConnected } from '../../../../simulation/kernel/network.ts';
-import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { WorldView } from '../../../../simulation/kernel/types.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { areConnected } from '#engine/simulation/kernel/network.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { WorldView } from '#engine/simulation/kernel/types.ts';
 import {
   type Dare,
   type DareMoment,
@@ -10,7 +10,7 @@ import {
   needMore,
   needNo,
   typedConditions,
-} from '../../../shared/picture/dare.ts';
+} from '../../../common/picture/dare.ts';
 import type { WorkQueueMetricId } from '../../model/metrics/index.ts';
 import type { WorkQueue } from '../../model/types.ts';
 import { findStoreRecovery } from '../../model/userActions.ts';

@@ -1,7 +1,7 @@
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import type { PlaygroundSlider } from '../../../../simulation/scenarios/sliders.ts';
-import { loadSlider } from '../../../shared/picture/playgroundControls.ts';
-import type { Setup } from '../../../shared/picture/setup.ts';
+import { getProcess } from '#engine/simulation/kernel/processLookup.ts';
+import type { PlaygroundSlider } from '#engine/simulation/scenarios/sliders.ts';
+import { loadSlider } from '../../../common/picture/playgroundControls.ts';
+import type { Setup } from '../../../common/picture/setup.ts';
 import type { WorkQueueMetricId } from '../../model/metrics/index.ts';
 import type { WorkQueue } from '../../model/types.ts';
 import { slowStoreDares } from './dares.ts';

@@ -1,4 +1,4 @@
-import type { Exercise } from '../../../shared/exercises/exercise.ts';
+import type { Exercise } from '../../../common/exercises/exercise.ts';
 import { afterFailure } from './afterFailure/index.ts';
 import { onResult } from './onResult/index.ts';
 

@@ -1,12 +1,12 @@
-import { formatMs } from '../../../../format/duration.ts';
-import type { RecordedRun } from '../../../../narration/runHistory.ts';
-import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import { microsToMs, msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Address, Micros, TraceEntry } from '../../../../simulation/kernel/types.ts';
-import { getDisplayName } from '../../../shared/picture/sceneHelpers.ts';
-import { describeFailedShare, describeWholeWait } from '../../../shared/programs/extent.ts';
-import { listEntries } from '../../../shared/programs/levelHelpers.ts';
-import type { Check, Harm } from '../../../shared/programs/program.ts';
+import { formatMs } from '#common/format/duration.ts';
+import type { RecordedRun } from '#engine/narration/runHistory.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address, Micros, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { getDisplayName } from '../../../common/picture/sceneHelpers.ts';
+import { describeFailedShare, describeWholeWait } from '../../../common/programs/extent.ts';
+import { listEntries } from '../../../common/programs/levelHelpers.ts';
+import type { Check, Harm } from '../../../common/programs/program.ts';
 import type { Entry, Kind, WorkQueue } from '../../model/types.ts';
 
 /* The checks read what happened at the queue and the stores. They never look at how a program is written. */

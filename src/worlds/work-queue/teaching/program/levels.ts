@@ -1,9 +1,9 @@
-import type { ParamOverrides } from '../../../../simulation/kernel/types.ts';
-import type { ScenarioEntry } from '../../../../simulation/scenarios/types.ts';
-import { RESULT_STORE } from '../../../shared/model/addresses.ts';
-import { createFreePlay } from '../../../shared/programs/freePlay.ts';
-import { around } from '../../../shared/programs/levelHelpers.ts';
-import type { Level } from '../../../shared/programs/program.ts';
+import type { ParamOverrides } from '#engine/simulation/kernel/types.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { RESULT_STORE } from '../../../common/model/addresses.ts';
+import { createFreePlay } from '../../../common/programs/freePlay.ts';
+import { around } from '../../../common/programs/levelHelpers.ts';
+import type { Level } from '../../../common/programs/program.ts';
 import type { WorkQueue } from '../../model/types.ts';
 import {
   firstRetryWithin,

@@ -1,7 +1,7 @@
-import { formatCounted } from '../../../../format/format.ts';
-import type { RecordedRun } from '../../../../narration/runHistory.ts';
-import { listEntries } from '../../../shared/programs/levelHelpers.ts';
-import { formatRepeatedJobs } from '../../../shared/programs/repeatedJobs.ts';
+import { formatCounted } from '#common/format/format.ts';
+import type { RecordedRun } from '#engine/narration/runHistory.ts';
+import { listEntries } from '../../../common/programs/levelHelpers.ts';
+import { formatRepeatedJobs } from '../../../common/programs/repeatedJobs.ts';
 import type { WorkQueue } from '../../model/types.ts';
 
 /** Says which work is done twice, and whether the album shows it. */

@@ -1,11 +1,11 @@
-import { getPageAddress } from '../../../../failures/pageId.ts';
-import { formatMs } from '../../../../format/duration.ts';
-import { formatCounted } from '../../../../format/format.ts';
-import type { RecordedRun } from '../../../../narration/runHistory.ts';
-import { microsToMs } from '../../../../simulation/kernel/time.ts';
-import { listExits } from '../../../shared/programs/exits.ts';
-import { listEntries } from '../../../shared/programs/levelHelpers.ts';
-import type { Pattern } from '../../../shared/programs/program.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { getPageAddress } from '#engine/failures/pageId.ts';
+import type { RecordedRun } from '#engine/narration/runHistory.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import { listExits } from '../../../common/programs/exits.ts';
+import { listEntries } from '../../../common/programs/levelHelpers.ts';
+import type { Pattern } from '../../../common/programs/program.ts';
 import type { Entry, Kind, WorkQueue } from '../../model/types.ts';
 import { findRetry, listPolls } from './checks.ts';
 

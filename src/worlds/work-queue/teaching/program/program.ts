@@ -1,4 +1,4 @@
-import type { Program } from '../../../shared/programs/program.ts';
+import type { Program } from '../../../common/programs/program.ts';
 import type { WorkQueue } from '../../model/types.ts';
 import { isIdle, workerDriver } from './driver.ts';
 import { freePlay, levels } from './levels.ts';

@@ -1,4 +1,4 @@
-import { edit } from '../../../shared/programs/edits.ts';
+import { edit } from '../../../common/programs/edits.ts';
 
 /* Each program is a small edit of the solution before it, because a phone shows it as a diff. */
 

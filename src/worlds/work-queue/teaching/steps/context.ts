@@ -1,4 +1,4 @@
-import type { Step } from '../../../../curriculum/step.ts';
+import type { Step } from '#engine/curriculum/step.ts';
 import type { WorkQueuePresetId } from '../../library/index.ts';
 import { deliverAJobTwice } from '../goals.ts';
 

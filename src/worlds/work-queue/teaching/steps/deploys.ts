@@ -1,4 +1,4 @@
-import type { Detour } from '../../../../curriculum/step.ts';
+import type { Detour } from '#engine/curriculum/step.ts';
 import type { WorkQueuePresetId } from '../../library/index.ts';
 
 export const deploys: Detour<WorkQueuePresetId> = {

@@ -1,4 +1,4 @@
-import type { RunStep, Step } from '../../../../curriculum/step.ts';
+import type { RunStep, Step } from '#engine/curriculum/step.ts';
 import type { WorkQueuePresetId } from '../../library/index.ts';
 import { breakUpAHerd, outlastAnOutage } from '../choices.ts';
 import { loseAJob } from '../goals.ts';

@@ -1,6 +1,6 @@
-import { formatChecklist } from '../../../../curriculum/checklist.ts';
-import type { Check, Detour, Step } from '../../../../curriculum/step.ts';
-import { createFixLookup } from '../../../../curriculum/verdict.ts';
+import { formatChecklist } from '#engine/curriculum/checklist.ts';
+import type { Check, Detour, Step } from '#engine/curriculum/step.ts';
+import { createFixLookup } from '#engine/curriculum/verdict.ts';
 import { fixTexts } from '../../explanations/failures/fixTexts.ts';
 import type { WorkQueuePresetId } from '../../library/index.ts';
 import { rescueDeadLetters } from '../goals.ts';

@@ -1,4 +1,4 @@
-import type { Step } from '../../../../curriculum/step.ts';
+import type { Step } from '#engine/curriculum/step.ts';
 import type { WorkQueuePresetId } from '../../library/index.ts';
 import { storeEachResultOnce } from '../choices.ts';
 import { duplicateWithoutACrash } from '../goals.ts';

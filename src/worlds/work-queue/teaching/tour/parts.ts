@@ -1,10 +1,10 @@
-import type { JobAppearance, MessageAppearance } from '../../../../scene/scene.ts';
-import type { SceneDescription } from '../../../../scene/sceneDescription.ts';
-import type { QueueLaneProps } from '../../../../scene/shapes/lane.ts';
-import type { ServiceProps } from '../../../../scene/shapes/service.ts';
-import type { WorkerProps } from '../../../../scene/shapes/worker.ts';
-import { hideParts } from '../../../../tours/hideParts.ts';
-import { BROKER, DEPENDENCY } from '../../../shared/model/addresses.ts';
+import type { JobAppearance, MessageAppearance } from '#engine/scene/scene.ts';
+import type { SceneDescription } from '#engine/scene/sceneDescription.ts';
+import type { QueueLaneProps } from '#engine/scene/shapes/lane.ts';
+import type { ServiceProps } from '#engine/scene/shapes/service.ts';
+import type { WorkerProps } from '#engine/scene/shapes/worker.ts';
+import { hideParts } from '#engine/tours/hideParts.ts';
+import { BROKER, DEPENDENCY } from '../../../common/model/addresses.ts';
 import type { WorkQueueMessage } from '../../model/protocol/messages.ts';
 import type { WorkQueue } from '../../model/types.ts';
 import { stage } from '../../picture/stage.ts';

@@ -1,7 +1,7 @@
-import { getProcess, getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import type { WorldView } from '../../../../simulation/kernel/types.ts';
-import type { Instant } from '../../../../tours/tour.ts';
-import { BROKER, RESULT_STORE } from '../../../shared/model/addresses.ts';
+import { getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { WorldView } from '#engine/simulation/kernel/types.ts';
+import type { Instant } from '#engine/tours/tour.ts';
+import { BROKER, RESULT_STORE } from '../../../common/model/addresses.ts';
 import { noJobLost } from '../../model/invariants/noJobLost.ts';
 import { DEAD_LETTER_QUEUE, type WorkTracker } from '../../model/protocol/index.ts';
 import type { WorkQueue } from '../../model/types.ts';

@@ -5,7 +5,7 @@ import {
   keyValueModel,
   type Model,
   startHistory,
-} from '../../../../src/simulation/invariants/linearizability/index.ts';
+} from '#engine/simulation/invariants/linearizability/index.ts';
 import {
   applyEvent,
   buildHistory,

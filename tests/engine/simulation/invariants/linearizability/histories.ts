@@ -6,7 +6,7 @@ import {
   type Model,
   type OperationHistory,
   startHistory,
-} from '../../../../src/simulation/invariants/linearizability/index.ts';
+} from '#engine/simulation/invariants/linearizability/index.ts';
 
 export type HistoryEvent<I, O> =
   | {

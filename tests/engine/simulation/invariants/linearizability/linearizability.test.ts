@@ -8,8 +8,8 @@ import {
   keyValueModel,
   openOperations,
   startHistory,
-} from '../../../../src/simulation/invariants/linearizability/index.ts';
-import { InvariantError } from '../../../../src/simulation/kernel/invariant.ts';
+} from '#engine/simulation/invariants/linearizability/index.ts';
+import { InvariantError } from '#engine/simulation/kernel/invariant.ts';
 import { applyEvent, buildHistory, createRandomInt, generateHistory, type HistoryEvent } from './histories.ts';
 import { type JobQueueInput, type JobQueueOutput, jobQueueModel } from './models/jobQueue.ts';
 import { type ListAppendInput, type ListAppendOutput, listAppendModel } from './models/listAppend.ts';

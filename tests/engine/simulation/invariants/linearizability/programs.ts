@@ -1,5 +1,5 @@
 /** Sequential implementations of the models' objects, written independently of them, and input generators. */
-import type { KeyValueInput, KeyValueOutput } from '../../../../src/simulation/invariants/linearizability/index.ts';
+import type { KeyValueInput, KeyValueOutput } from '#engine/simulation/invariants/linearizability/index.ts';
 import type { Program, Workload } from './histories.ts';
 import type { JobQueueInput, JobQueueOutput } from './models/jobQueue.ts';
 import type { ListAppendInput, ListAppendOutput } from './models/listAppend.ts';

@@ -2,7 +2,7 @@
  * Two independent reference checkers for single-key histories: brute force over all orders, and Wing & Gong's algorithm
  * with Lowe's memoisation, as in Porcupine.
  */
-import { type Model, UNKNOWN, type Unknown } from '../../../../src/simulation/invariants/linearizability/index.ts';
+import { type Model, UNKNOWN, type Unknown } from '#engine/simulation/invariants/linearizability/index.ts';
 import type { HistoryEvent } from './histories.ts';
 
 type ReferenceOperation<I, O> = {

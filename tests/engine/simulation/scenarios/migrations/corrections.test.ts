@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, test } from 'vitest';
-import { ENGINE_VERSION } from '../../../../src/simulation/scenarios/engine.ts';
-import { readLink } from '../../../../src/simulation/scenarios/link.ts';
-import { type Correction, isCorrected } from '../../../../src/simulation/scenarios/migrations/corrections.ts';
-import { checkScenario } from '../../../../src/simulation/scenarios/schema.ts';
-import { catalogue } from '../../../../src/worlds/registry/library.ts';
+import { ENGINE_VERSION } from '#engine/simulation/scenarios/engine.ts';
+import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { type Correction, isCorrected } from '#engine/simulation/scenarios/migrations/corrections.ts';
+import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
 const createScenario = (fields: object) => {
   const checked = checkScenario({ format: 1, preset: 'poison', ...fields }, catalogue);
@@ -150,7 +150,7 @@ test.each([
 });
 
 /* Each release's run digests, copied from `tests/laws/hashes.json`. Never edit a released file. */
-const RELEASED = join(import.meta.dirname, '../../../laws/released');
+const RELEASED = join(import.meta.dirname, '../../../../laws/released');
 const readDigests = (file: string): { [preset: string]: string } => JSON.parse(readFileSync(file, 'utf8'));
 const ENGINES: { readonly [file: string]: number } = {
   '1.0.0.json': 1,

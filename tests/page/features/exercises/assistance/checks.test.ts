@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { languageService } from '../../../../src/features/exercises/assistance/types/languageService.ts';
+import { languageService } from '#page/features/exercises/assistance/types/languageService.ts';
 import { checkBasics, checkTypes, getApi, withBody } from './support.ts';
 
 const RECEIVE = 'const job = await queue.receive();';

@@ -3,7 +3,7 @@ import { defaultKeymap } from '@codemirror/commands';
 import { javascript } from '@codemirror/lang-javascript';
 import { EditorView, keymap, runScopeHandlers } from '@codemirror/view';
 import { afterEach, expect, test, vi } from 'vitest';
-import { assistance } from '../../../../src/features/exercises/assistance/assistance.ts';
+import { assistance } from '#page/features/exercises/assistance/assistance.ts';
 import { getApi } from './support.ts';
 
 afterEach(() => vi.useRealTimers());

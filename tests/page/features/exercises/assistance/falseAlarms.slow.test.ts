@@ -1,13 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { gradeTestCase } from '../../../../src/grader/grade.ts';
-import { getGradingContext } from '../../../../src/grader/gradeVersion.ts';
-import type { Json } from '../../../../src/simulation/kernel/types.ts';
-import { exercises } from '../../../../src/worlds/registry/exercises.ts';
-import { programs } from '../../../../src/worlds/registry/programs.ts';
-import { getRuleVersions } from '../../../../src/worlds/shared/exercises/exercise.ts';
-import { SAMPLE_RULES } from '../../../support/sampleRules.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import { gradeTestCase } from '#runs/grader/grade.ts';
+import { getGradingContext } from '#runs/grader/gradeVersion.ts';
+import { getRuleVersions } from '#worlds/common/exercises/exercise.ts';
+import { exercises } from '#worlds/registry/exercises.ts';
+import { programs } from '#worlds/registry/programs.ts';
+import { SAMPLE_RULES } from '../../../../support/sampleRules.ts';
 import { checkBasics, checkTypes, withBody } from './support.ts';
 
 const listProblems = (id: string, code: string) => [...checkBasics(id, code), ...checkTypes(id, code)];

@@ -1,9 +1,9 @@
-import { checkWithoutTypes } from '../../../../src/features/exercises/assistance/basicCheck.ts';
-import { getProgramApi, getRuleApi } from '../../../../src/features/exercises/assistance/codeApi.ts';
-import type { CodeApi, Problem } from '../../../../src/features/exercises/assistance/protocol.ts';
-import { languageService } from '../../../../src/features/exercises/assistance/types/languageService.ts';
-import { exercises } from '../../../../src/worlds/registry/exercises.ts';
-import { findProgram } from '../../../../src/worlds/registry/programs.ts';
+import { checkWithoutTypes } from '#page/features/exercises/assistance/basicCheck.ts';
+import { getProgramApi, getRuleApi } from '#page/features/exercises/assistance/codeApi.ts';
+import type { CodeApi, Problem } from '#page/features/exercises/assistance/protocol.ts';
+import { languageService } from '#page/features/exercises/assistance/types/languageService.ts';
+import { exercises } from '#worlds/registry/exercises.ts';
+import { findProgram } from '#worlds/registry/programs.ts';
 
 /** By the id of a program or an exercise. */
 export function getApi(id: string): CodeApi {

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
-import { createSceneController } from '../../../../src/features/stage/sceneController.ts';
-import { readMetrics } from '../../../../src/playback/metricSamples.ts';
-import type { Scene } from '../../../../src/scene/scene.ts';
-import { getProcesses } from '../../../../src/simulation/kernel/processLookup.ts';
-import type { TraceEntry } from '../../../../src/simulation/kernel/types.ts';
-import { sumBy } from '../../../../src/utils/math.ts';
-import type { ClientsData } from '../../../../src/worlds/distribution/model/protocol/clients.ts';
-import { type ByWorld, getForWorld } from '../../../../src/worlds/registry/ids.ts';
-import { getLoaders } from '../../../../src/worlds/registry/loaders.ts';
-import type { ProducerData } from '../../../../src/worlds/shared/model/producer.ts';
-import { openPlayground, type PlaygroundDriver, SETUP_IDS } from '../../../support/playground/driver.ts';
-import { actAtRandom, createRandom } from '../../../support/playground/randomAction.ts';
+import { sumBy } from '#common/utils/math.ts';
+import type { Scene } from '#engine/scene/scene.ts';
+import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { createSceneController } from '#page/features/stage/sceneController.ts';
+import { readMetrics } from '#runs/playback/metricSamples.ts';
+import type { ProducerData } from '#worlds/common/model/producer.ts';
+import type { ClientsData } from '#worlds/load-balancing/model/protocol/clients.ts';
+import { type ByWorld, getForWorld } from '#worlds/registry/ids.ts';
+import { getLoaders } from '#worlds/registry/loaders.ts';
+import { openPlayground, type PlaygroundDriver, SETUP_IDS } from '../../../../support/playground/driver.ts';
+import { actAtRandom, createRandom } from '../../../../support/playground/randomAction.ts';
 
 const PAUSE_COUNT = 15;
 const ACTIONS_PER_PAUSE = 4;

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { readLink, writeLink } from '../../../../src/simulation/scenarios/link.ts';
-import { catalogue } from '../../../../src/worlds/registry/library.ts';
-import { freshRun } from '../../../support/freshRun.ts';
-import { getPlaygroundPreset, PlaygroundDriver, SETUP_IDS } from '../../../support/playground/driver.ts';
-import { actAtRandom, createRandom } from '../../../support/playground/randomAction.ts';
-import { checkStatus } from '../../../support/playground/statusOracle.ts';
+import { readLink, writeLink } from '#engine/simulation/scenarios/link.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { freshRun } from '../../../../support/freshRun.ts';
+import { getPlaygroundPreset, PlaygroundDriver, SETUP_IDS } from '../../../../support/playground/driver.ts';
+import { actAtRandom, createRandom } from '../../../../support/playground/randomAction.ts';
+import { checkStatus } from '../../../../support/playground/statusOracle.ts';
 
 const ACTION_COUNT = 120;
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { listWordings } from '../../../../src/features/player/readout/scoreWordings.ts';
-import type { Win } from '../../../../src/features/session/score/win.ts';
+import { listWordings } from '#page/features/player/readout/scoreWordings.ts';
+import type { Win } from '#page/features/session/score/win.ts';
 
 const toWin = (kind: Win['kind']) =>
   ({ kind, headline: 'headline', brief: 'brief', detail: 'detail' }) as unknown as Win;

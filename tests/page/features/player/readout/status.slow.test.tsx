@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { readStatus } from '../../../../src/features/player/readout/status.ts';
-import { playToVerdict } from '../../../../src/features/session/playToVerdict.ts';
-import { loadCatalogue } from '../../../../src/state/catalogues.ts';
-import { openPlayground } from '../../../support/playground/driver.ts';
+import { readStatus } from '#page/features/player/readout/status.ts';
+import { playToVerdict } from '#page/features/session/playToVerdict.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { openPlayground } from '../../../../support/playground/driver.ts';
 import { createTestSession } from '../../session/testSession.tsx';
 
 it.each([

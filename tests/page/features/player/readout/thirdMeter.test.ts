@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { chooseThirdMeter, type ThirdMeter } from '../../../../src/features/player/readout/thirdMeter.ts';
+import { chooseThirdMeter, type ThirdMeter } from '#page/features/player/readout/thirdMeter.ts';
 
 /** A moment lists its problems, and the status line names the first. */
 test.for<[string, readonly string[], string]>([

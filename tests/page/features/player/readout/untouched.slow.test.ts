@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { findRaisedAlarm } from '../../../../src/features/session/score/alarmReading.ts';
-import type { MetricSample } from '../../../../src/playback/metricSamples.ts';
-import { PLAYGROUND_RESTARTED } from '../../../../src/playback/restart.ts';
-import { readAmount, takeSample } from '../../../../src/playback/scoreboard.ts';
-import { openPlayground, type PlaygroundDriver, SETUP_IDS } from '../../../support/playground/driver.ts';
+import { findRaisedAlarm } from '#page/features/session/score/alarmReading.ts';
+import type { MetricSample } from '#runs/playback/metricSamples.ts';
+import { PLAYGROUND_RESTARTED } from '#runs/playback/restart.ts';
+import { readAmount, takeSample } from '#runs/playback/scoreboard.ts';
+import { openPlayground, type PlaygroundDriver, SETUP_IDS } from '../../../../support/playground/driver.ts';
 
 /** It shares no period with the worlds' timers, so the samples fall into all their phases. */
 const SAMPLE_SECONDS = 0.73;

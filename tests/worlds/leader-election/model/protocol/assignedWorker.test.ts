@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type AssignedWorker, assignedWorker } from '../../../../../src/worlds/leader-election/model/protocol/index.ts';
+import { type AssignedWorker, assignedWorker } from '#worlds/leader-election/model/protocol/index.ts';
 import { ProcessHarness } from './processHarness.ts';
 
 const assign = (worker: ProcessHarness, number: number) =>

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { notModelled } from '../../../../../src/worlds/leader-election/model/notModelled.ts';
+import { notModelled } from '#worlds/leader-election/model/notModelled.ts';
 import {
   type Coordinator,
   getCoordinatorProcess,
   type StrategyId,
-} from '../../../../../src/worlds/leader-election/model/protocol/index.ts';
+} from '#worlds/leader-election/model/protocol/index.ts';
 import { ProcessHarness } from './processHarness.ts';
 
 const SERVICE = 'lock-service';

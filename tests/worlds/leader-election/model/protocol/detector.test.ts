@@ -1,17 +1,17 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Env } from '../../../../../src/simulation/kernel/types.ts';
-import { getDefaultParameters } from '../../../../../src/simulation/scenarios/parameters.ts';
-import type { Params } from '../../../../../src/worlds/leader-election/model/parameters.ts';
+import type { Env } from '#engine/simulation/kernel/types.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import type { Params } from '#worlds/leader-election/model/parameters.ts';
 import {
   createDetector,
   getPhi,
   getSuspicionMs,
   NEW_DETECTOR,
   recordHeartbeat,
-} from '../../../../../src/worlds/leader-election/model/protocol/detector.ts';
-import { logNormalTail, phiAt, silenceFor } from '../../../../../src/worlds/leader-election/model/protocol/phi.ts';
-import { world as leaderElection } from '../../../../../src/worlds/leader-election/world.ts';
+} from '#worlds/leader-election/model/protocol/detector.ts';
+import { logNormalTail, phiAt, silenceFor } from '#worlds/leader-election/model/protocol/phi.ts';
+import { world as leaderElection } from '#worlds/leader-election/world.ts';
 import { WorldRun } from '../../../../support/worldRun.ts';
 
 /** P(Z > z) by Simpson's rule over 40 standard deviations: slow, but independent of our implementation. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type LockService, lockService } from '../../../../../src/worlds/leader-election/model/protocol/index.ts';
+import { type LockService, lockService } from '#worlds/leader-election/model/protocol/index.ts';
 import { ProcessHarness } from './processHarness.ts';
 
 const at = (changed = {}, disk?: unknown) => new ProcessHarness(lockService, 'lock-service', changed, disk);

@@ -1,6 +1,6 @@
-import type { Address, Effect, Env, Json, Message, Process } from '../../../../../src/simulation/kernel/types.ts';
-import { getDefaultParameters } from '../../../../../src/simulation/scenarios/parameters.ts';
-import { world as leaderElection } from '../../../../../src/worlds/leader-election/world.ts';
+import type { Address, Effect, Env, Json, Message, Process } from '#engine/simulation/kernel/types.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import { world as leaderElection } from '#worlds/leader-election/world.ts';
 
 type Fields = { readonly [field: string]: Json | undefined };
 

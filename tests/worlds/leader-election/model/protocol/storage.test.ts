@@ -1,10 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import {
-  type JobBoard,
-  jobBoard,
-  type Storage,
-  storage,
-} from '../../../../../src/worlds/leader-election/model/protocol/index.ts';
+import { type JobBoard, jobBoard, type Storage, storage } from '#worlds/leader-election/model/protocol/index.ts';
 import { ProcessHarness } from './processHarness.ts';
 
 const at = (changed = {}, disk?: unknown) => new ProcessHarness(storage, 'storage', changed, disk);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type Coordinator, strategies } from '../../../../../src/worlds/leader-election/model/protocol/index.ts';
+import { type Coordinator, strategies } from '#worlds/leader-election/model/protocol/index.ts';
 import { ElectionRun } from '../../../../support/electionRun.ts';
 
 describe.each(strategies)('$id', ({ id, coordinator: { machine } }) => {

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { parseAddress } from '../../../../../src/simulation/kernel/addresses.ts';
-import { createSimulation } from '../../../../../src/simulation/kernel/simulation.ts';
-import { msToMicros } from '../../../../../src/simulation/kernel/time.ts';
-import type { KernelWorld, Process } from '../../../../../src/simulation/kernel/types.ts';
-import type { MachineProcess } from '../../../../../src/simulation/machines/machineProcess.ts';
-import { getDefaultParameters } from '../../../../../src/simulation/scenarios/parameters.ts';
-import { toKernelScript } from '../../../../../src/simulation/scenarios/scenario.ts';
-import { library as leaderElectionLibrary } from '../../../../../src/worlds/leader-election/library/index.ts';
-import type { Params } from '../../../../../src/worlds/leader-election/model/parameters.ts';
-import { world as leaderElection } from '../../../../../src/worlds/leader-election/world.ts';
+import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
+import { createSimulation } from '#engine/simulation/kernel/simulation.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { KernelWorld, Process } from '#engine/simulation/kernel/types.ts';
+import type { MachineProcess } from '#engine/simulation/machines/machineProcess.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import { toKernelScript } from '#engine/simulation/scenarios/scenario.ts';
+import { library as leaderElectionLibrary } from '#worlds/leader-election/library/index.ts';
+import type { Params } from '#worlds/leader-election/model/parameters.ts';
+import { world as leaderElection } from '#worlds/leader-election/world.ts';
 import { compareWithXState } from '../../../../support/compareWithXState.ts';
 
 /** The process kinds whose machines this world defines. */

@@ -1,6 +1,6 @@
-import { accept } from '../../../../../src/worlds/leader-election/teaching/exercises/accept/index.ts';
-import { world as leaderElection } from '../../../../../src/worlds/leader-election/world.ts';
-import { catalogue } from '../../../../../src/worlds/registry/library.ts';
+import { accept } from '#worlds/leader-election/teaching/exercises/accept/index.ts';
+import { world as leaderElection } from '#worlds/leader-election/world.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { testExercise } from '../../../../support/exercises.ts';
 
 testExercise(accept, leaderElection, catalogue.presets, {

@@ -1,6 +1,6 @@
-import { mayStillAct } from '../../../../../src/worlds/leader-election/teaching/exercises/mayStillAct/index.ts';
-import { world as leaderElection } from '../../../../../src/worlds/leader-election/world.ts';
-import { catalogue } from '../../../../../src/worlds/registry/library.ts';
+import { mayStillAct } from '#worlds/leader-election/teaching/exercises/mayStillAct/index.ts';
+import { world as leaderElection } from '#worlds/leader-election/world.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { testExercise } from '../../../../support/exercises.ts';
 
 testExercise(mayStillAct, leaderElection, catalogue.presets, {

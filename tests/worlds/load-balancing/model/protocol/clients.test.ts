@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { policies } from '../../../../../src/worlds/distribution/model/protocol/index.ts';
+import { policies } from '#worlds/load-balancing/model/protocol/index.ts';
 import { DistributionRun, uploads } from '../../../../support/distribution.ts';
 
 const quiet = { arrivalRatePerSecond: 0, processingMs: 1_000, linkMs: 100, submitLinkMs: 50 };

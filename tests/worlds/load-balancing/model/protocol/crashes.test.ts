@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { ScenarioEntry } from '../../../../../src/simulation/scenarios/types.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import { DistributionRun, set, uploads } from '../../../../support/distribution.ts';
 
 /** A job that is uploaded at t is dispatched at t, reaches its worker at t + 100, and ends at t + 1,100. */

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { createSimulation } from '../../../../../src/simulation/kernel/simulation.ts';
-import type { ScenarioEntry } from '../../../../../src/simulation/scenarios/types.ts';
-import type { AdmitQuestion } from '../../../../../src/worlds/distribution/model/protocol/rules.ts';
-import { world } from '../../../../../src/worlds/distribution/world.ts';
+import { createSimulation } from '#engine/simulation/kernel/simulation.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import type { AdmitQuestion } from '#worlds/load-balancing/model/protocol/rules.ts';
+import { world } from '#worlds/load-balancing/world.ts';
 import { DistributionRun, set, uploads } from '../../../../support/distribution.ts';
 
 /** A job that is uploaded at t is dispatched at t, reaches its worker at t + 100, and ends at t + 1,100. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { ScenarioEntry } from '../../../../../src/simulation/scenarios/types.ts';
-import { policies } from '../../../../../src/worlds/distribution/model/protocol/index.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { policies } from '#worlds/load-balancing/model/protocol/index.ts';
 import { DistributionRun, set, uploads } from '../../../../support/distribution.ts';
 
 /** No job arrives on its own. A job that is uploaded at t is dispatched at t, and reaches its worker at t + 100. */

@@ -1,12 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Env } from '../../../../../src/simulation/kernel/types.ts';
-import {
-  getPolicy,
-  type PolicyId,
-  policies,
-  type WorkerChoice,
-} from '../../../../../src/worlds/distribution/model/protocol/index.ts';
+import type { Env } from '#engine/simulation/kernel/types.ts';
+import { getPolicy, type PolicyId, policies, type WorkerChoice } from '#worlds/load-balancing/model/protocol/index.ts';
 
 /** Runs a policy with a fixed sequence of random draws. */
 function choose(

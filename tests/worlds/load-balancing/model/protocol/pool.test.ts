@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Parameters } from '../../../../../src/simulation/kernel/types.ts';
-import { policies } from '../../../../../src/worlds/distribution/model/protocol/index.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import { policies } from '#worlds/load-balancing/model/protocol/index.ts';
 import { set, uploads } from '../../../../support/distribution.ts';
 import { play } from '../../../../support/play.ts';
 

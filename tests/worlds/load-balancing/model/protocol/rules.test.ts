@@ -1,13 +1,10 @@
 import { expect, it } from 'vitest';
-import { recordRun } from '../../../../../src/analysis/record.ts';
-import type { Json, Parameters } from '../../../../../src/simulation/kernel/types.ts';
-import { getDefaultParameters } from '../../../../../src/simulation/scenarios/parameters.ts';
-import type { ScenarioEntry } from '../../../../../src/simulation/scenarios/types.ts';
-import type {
-  AdmitQuestion,
-  ChooseWorkerQuestion,
-} from '../../../../../src/worlds/distribution/model/protocol/rules.ts';
-import { world as distribution } from '../../../../../src/worlds/distribution/world.ts';
+import type { Json, Parameters } from '#engine/simulation/kernel/types.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { recordRun } from '#runs/analysis/record.ts';
+import type { AdmitQuestion, ChooseWorkerQuestion } from '#worlds/load-balancing/model/protocol/rules.ts';
+import { world as distribution } from '#worlds/load-balancing/world.ts';
 import { set, uploads } from '../../../../support/distribution.ts';
 
 /** Collects the questions that a rule receives in a run, if it always gives this answer. */

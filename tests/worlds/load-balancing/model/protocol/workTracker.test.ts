@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { workTracker } from '../../../../../src/worlds/distribution/model/protocol/workTracker.ts';
-import type { AnyEntry, View } from '../../../../../src/worlds/distribution/model/types.ts';
+import { workTracker } from '#worlds/load-balancing/model/protocol/workTracker.ts';
+import type { AnyEntry, View } from '#worlds/load-balancing/model/types.ts';
 
 /** The client waits for job 1, and may request it twice. */
 const view = {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Message } from '../../../../../src/simulation/kernel/types.ts';
+import type { Message } from '#engine/simulation/kernel/types.ts';
 import { DistributionRun, set, uploads } from '../../../../support/distribution.ts';
 
 const quiet = { arrivalRatePerSecond: 0, processingMs: 1_000, linkMs: 100, submitLinkMs: 0 };

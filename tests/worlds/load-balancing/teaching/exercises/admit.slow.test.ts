@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { runScenario } from '../../../../../src/analysis/run.ts';
-import { decideWith, gradeTestCase } from '../../../../../src/grader/grade.ts';
-import { admit } from '../../../../../src/worlds/distribution/teaching/exercises/admit/index.ts';
-import { world as distribution } from '../../../../../src/worlds/distribution/world.ts';
-import { catalogue } from '../../../../../src/worlds/registry/library.ts';
-import type { RuleVersion } from '../../../../../src/worlds/shared/exercises/exercise.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { decideWith, gradeTestCase } from '#runs/grader/grade.ts';
+import type { RuleVersion } from '#worlds/common/exercises/exercise.ts';
+import { admit } from '#worlds/load-balancing/teaching/exercises/admit/index.ts';
+import { world as distribution } from '#worlds/load-balancing/world.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { testExercise } from '../../../../support/exercises.ts';
 
 testExercise(admit, distribution, catalogue.presets, {

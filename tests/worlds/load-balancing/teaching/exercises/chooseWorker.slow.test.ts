@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { decideWith, gradeTestCase } from '../../../../../src/grader/grade.ts';
-import type { Json } from '../../../../../src/simulation/kernel/types.ts';
-import { CHOOSE_WORKER } from '../../../../../src/worlds/distribution/model/protocol/rules.ts';
-import { chooseWorker } from '../../../../../src/worlds/distribution/teaching/exercises/chooseWorker/index.ts';
-import { world as distribution } from '../../../../../src/worlds/distribution/world.ts';
-import { catalogue } from '../../../../../src/worlds/registry/library.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import { decideWith, gradeTestCase } from '#runs/grader/grade.ts';
+import { CHOOSE_WORKER } from '#worlds/load-balancing/model/protocol/rules.ts';
+import { chooseWorker } from '#worlds/load-balancing/teaching/exercises/chooseWorker/index.ts';
+import { world as distribution } from '#worlds/load-balancing/world.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { testExercise } from '../../../../support/exercises.ts';
 
 testExercise(chooseWorker, distribution, catalogue.presets, {

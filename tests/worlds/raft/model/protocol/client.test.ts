@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { getLeaves } from '../../../../../src/simulation/machines/flatMachine.ts';
-import { clientMachine } from '../../../../../src/worlds/replicated-queue/model/protocol/client.machine.ts';
-import type { ClientRequest } from '../../../../../src/worlds/replicated-queue/model/protocol/index.ts';
-import { NEW_REQUESTER } from '../../../../../src/worlds/replicated-queue/model/protocol/requester.ts';
-import { queueCounts } from '../../../../../src/worlds/replicated-queue/model/protocol/stateMachine.ts';
+import { getLeaves } from '#engine/simulation/machines/flatMachine.ts';
+import { clientMachine } from '#worlds/raft/model/protocol/client.machine.ts';
+import type { ClientRequest } from '#worlds/raft/model/protocol/index.ts';
+import { NEW_REQUESTER } from '#worlds/raft/model/protocol/requester.ts';
+import { queueCounts } from '#worlds/raft/model/protocol/stateMachine.ts';
 import { FakeClusterRun, respondAsFollower, respondAsLeader } from '../../../../support/fakeCluster.ts';
 
 const write = (atMs: number, value = 7) => ({ atMs, do: 'write', client: 'client-1', key: 'x', value });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { draw } from '../../../../../src/simulation/kernel/random.ts';
+import { draw } from '#engine/simulation/kernel/random.ts';
 import { type RaftCluster, raftCluster } from '../../../../support/raftCluster.ts';
 
 /*

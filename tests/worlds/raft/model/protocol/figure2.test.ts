@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { RaftMessage } from '../../../../../src/worlds/replicated-queue/model/protocol/index.ts';
+import type { RaftMessage } from '#worlds/raft/model/protocol/index.ts';
 import {
   disk,
   formatLogTerms,

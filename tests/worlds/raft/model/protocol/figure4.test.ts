@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { createStatechart } from '../../../../../src/simulation/machines/statechart.ts';
-import { getDefaultParameters } from '../../../../../src/simulation/scenarios/parameters.ts';
-import { serverMachine } from '../../../../../src/worlds/replicated-queue/model/protocol/index.ts';
-import { world } from '../../../../../src/worlds/replicated-queue/world.ts';
+import { createStatechart } from '#engine/simulation/machines/statechart.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import { serverMachine } from '#worlds/raft/model/protocol/index.ts';
+import { world } from '#worlds/raft/world.ts';
 
 function getArrows(preVote: boolean) {
   const { arrows } = createStatechart(serverMachine, { ...getDefaultParameters(world), preVote });

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { createSimulation, msToMicros } from '../../../../../src/simulation/kernel/index.ts';
-import type { Fold } from '../../../../../src/simulation/kernel/types.ts';
-import { toKernelScript } from '../../../../../src/simulation/scenarios/scenario.ts';
-import { catalogue } from '../../../../../src/worlds/registry/library.ts';
-import { world as replicatedQueue } from '../../../../../src/worlds/replicated-queue/world.ts';
+import { createSimulation, msToMicros } from '#engine/simulation/kernel/index.ts';
+import type { Fold } from '#engine/simulation/kernel/types.ts';
+import { toKernelScript } from '#engine/simulation/scenarios/scenario.ts';
+import { world as replicatedQueue } from '#worlds/raft/world.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
 /** Deep-freezes plain data. An already frozen value is assumed to be deeply frozen. */
 function freeze(value: unknown): void {

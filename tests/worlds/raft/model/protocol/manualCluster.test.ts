@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { SmallMap } from '../../../../../src/simulation/kernel/smallMap.ts';
-import { getDefaultParameters } from '../../../../../src/simulation/scenarios/parameters.ts';
-import { advanceCommit } from '../../../../../src/worlds/replicated-queue/model/protocol/commitment.ts';
-import { createOutput } from '../../../../../src/worlds/replicated-queue/model/protocol/output.ts';
-import { createProgress } from '../../../../../src/worlds/replicated-queue/model/protocol/replication.ts';
-import { world as replicatedQueue } from '../../../../../src/worlds/replicated-queue/world.ts';
+import { SmallMap } from '#engine/simulation/kernel/smallMap.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import { advanceCommit } from '#worlds/raft/model/protocol/commitment.ts';
+import { createOutput } from '#worlds/raft/model/protocol/output.ts';
+import { createProgress } from '#worlds/raft/model/protocol/replication.ts';
+import { world as replicatedQueue } from '#worlds/raft/world.ts';
 import { createManualRaftNetwork, toServerAddress } from '../../../../support/manualRaftNetwork.ts';
 import { parseLogTerms, raftServer, voters } from '../../../../support/raftServer.ts';
 

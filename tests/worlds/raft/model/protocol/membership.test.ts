@@ -1,10 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import {
-  append,
-  type Configuration,
-  EMPTY_LOG,
-  entryAt,
-} from '../../../../../src/worlds/replicated-queue/model/protocol/index.ts';
+import { append, type Configuration, EMPTY_LOG, entryAt } from '#worlds/raft/model/protocol/index.ts';
 import { disk, parseEntryTerms, plainServer, settledLeader, voters } from '../../../../support/raftServer.ts';
 
 /*

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { runScenario } from '../../../../../src/analysis/run.ts';
-import { getDefaultParameters } from '../../../../../src/simulation/scenarios/parameters.ts';
-import type { Scenario, ScenarioEntry } from '../../../../../src/simulation/scenarios/types.ts';
-import { staleReadLease } from '../../../../../src/worlds/replicated-queue/library/staleRead.ts';
-import { world as replicatedQueue } from '../../../../../src/worlds/replicated-queue/world.ts';
+import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { staleReadLease } from '#worlds/raft/library/staleRead.ts';
+import { world as replicatedQueue } from '#worlds/raft/world.ts';
 
 /* Changes that a user makes while the cluster is in the middle of an operation: sizes, clocks, clients. */
 

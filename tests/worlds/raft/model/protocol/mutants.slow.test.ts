@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import type { Scenario } from '../../../../../src/simulation/scenarios/types.ts';
-import { staleReadLease, staleReadLeaseDrift } from '../../../../../src/worlds/replicated-queue/library/staleRead.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { staleReadLease, staleReadLeaseDrift } from '#worlds/raft/library/staleRead.ts';
 import { CheckedRun } from '../../../../support/checkedRun.ts';
 import { findChaosViolations } from '../../../../support/raftChaos.ts';
 
 /*
  * Mutation tests: a checker that passes with its rule switched off checks nothing. Each row has a rule, the invariant
  * that it protects, the fault mix, and the first seed that violates the invariant without the rule. With the rule, the
- * same seed violates nothing. `src/worlds/replicated-queue/README.md` has the same table.
+ * same seed violates nothing. `src/worlds/raft/README.md` has the same table.
  */
 
 type Mutant = {

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Configuration } from '../../../../../src/worlds/replicated-queue/model/protocol/entry.ts';
+import type { Configuration } from '#worlds/raft/model/protocol/entry.ts';
 import {
   getMajoritySize,
   isQuorum,
   quorumIndex,
   tallyVotes,
   type VoteOutcome,
-} from '../../../../../src/worlds/replicated-queue/model/protocol/quorum.ts';
+} from '#worlds/raft/model/protocol/quorum.ts';
 
 /*
  * Simple and joint quorums (dissertation §3.4, §3.6, §4.3): a table of cases, and a brute-force comparison with the

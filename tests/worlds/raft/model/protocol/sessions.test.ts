@@ -9,7 +9,7 @@ import {
   type SessionUse,
   savedReply,
   touchSession,
-} from '../../../../../src/worlds/replicated-queue/model/protocol/sessions.ts';
+} from '#worlds/raft/model/protocol/sessions.ts';
 
 const use = (number: number, rest: Partial<SessionUse> = {}): SessionUse => ({
   client: 'client-1',

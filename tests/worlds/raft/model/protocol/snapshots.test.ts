@@ -6,13 +6,10 @@ import {
   type Log,
   type RaftMessage,
   type StateMachine,
-} from '../../../../../src/worlds/replicated-queue/model/protocol/index.ts';
-import { logAfter } from '../../../../../src/worlds/replicated-queue/model/protocol/log.ts';
-import { toRows } from '../../../../../src/worlds/replicated-queue/model/protocol/snapshotRows.ts';
-import {
-  applyCommand,
-  NEW_STATE_MACHINE,
-} from '../../../../../src/worlds/replicated-queue/model/protocol/stateMachine.ts';
+} from '#worlds/raft/model/protocol/index.ts';
+import { logAfter } from '#worlds/raft/model/protocol/log.ts';
+import { toRows } from '#worlds/raft/model/protocol/snapshotRows.ts';
+import { applyCommand, NEW_STATE_MACHINE } from '#worlds/raft/model/protocol/stateMachine.ts';
 import { plainServer, type RaftServer, voters } from '../../../../support/raftServer.ts';
 
 /*

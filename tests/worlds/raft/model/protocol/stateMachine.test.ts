@@ -1,13 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type {
-  ClientCommand,
-  Operation,
-  Result,
-} from '../../../../../src/worlds/replicated-queue/model/protocol/operations.ts';
-import { earliestVisible } from '../../../../../src/worlds/replicated-queue/model/protocol/replicatedQueue.ts';
-import { MAX_SESSIONS } from '../../../../../src/worlds/replicated-queue/model/protocol/sessions.ts';
-import { fromRows, toRows } from '../../../../../src/worlds/replicated-queue/model/protocol/snapshotRows.ts';
+import type { ClientCommand, Operation, Result } from '#worlds/raft/model/protocol/operations.ts';
+import { earliestVisible } from '#worlds/raft/model/protocol/replicatedQueue.ts';
+import { MAX_SESSIONS } from '#worlds/raft/model/protocol/sessions.ts';
+import { fromRows, toRows } from '#worlds/raft/model/protocol/snapshotRows.ts';
 import {
   applyCommand,
   machineJson,
@@ -15,7 +11,7 @@ import {
   queueCounts,
   readKey,
   type StateMachine,
-} from '../../../../../src/worlds/replicated-queue/model/protocol/stateMachine.ts';
+} from '#worlds/raft/model/protocol/stateMachine.ts';
 
 const SECOND = 1_000_000;
 

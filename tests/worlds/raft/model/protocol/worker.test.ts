@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { getLeaves } from '../../../../../src/simulation/machines/flatMachine.ts';
-import { queueCounts } from '../../../../../src/worlds/replicated-queue/model/protocol/stateMachine.ts';
-import { workerMachine } from '../../../../../src/worlds/replicated-queue/model/protocol/worker.machine.ts';
+import { getLeaves } from '#engine/simulation/machines/flatMachine.ts';
+import { queueCounts } from '#worlds/raft/model/protocol/stateMachine.ts';
+import { workerMachine } from '#worlds/raft/model/protocol/worker.machine.ts';
 import { FakeClusterRun, respondAsLeader } from '../../../../support/fakeCluster.ts';
 
 const one = { servers: 1, workers: 1, delivery: 'atLeastOnce' } as const;

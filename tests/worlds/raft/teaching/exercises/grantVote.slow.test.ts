@@ -1,6 +1,6 @@
-import { catalogue } from '../../../../../src/worlds/registry/library.ts';
-import { grantVote } from '../../../../../src/worlds/replicated-queue/teaching/exercises/grantVote/index.ts';
-import { world as replicatedQueue } from '../../../../../src/worlds/replicated-queue/world.ts';
+import { grantVote } from '#worlds/raft/teaching/exercises/grantVote/index.ts';
+import { world as replicatedQueue } from '#worlds/raft/world.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { testExercise } from '../../../../support/exercises.ts';
 
 testExercise(grantVote, replicatedQueue, catalogue.presets, {

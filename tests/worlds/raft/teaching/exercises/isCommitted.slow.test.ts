@@ -1,6 +1,6 @@
-import { catalogue } from '../../../../../src/worlds/registry/library.ts';
-import { isCommitted } from '../../../../../src/worlds/replicated-queue/teaching/exercises/isCommitted/index.ts';
-import { world as replicatedQueue } from '../../../../../src/worlds/replicated-queue/world.ts';
+import { isCommitted } from '#worlds/raft/teaching/exercises/isCommitted/index.ts';
+import { world as replicatedQueue } from '#worlds/raft/world.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 import { testExercise } from '../../../../support/exercises.ts';
 
 testExercise(isCommitted, replicatedQueue, catalogue.presets, {

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { runScenario } from '../../../../../src/analysis/run.ts';
-import { decideWith } from '../../../../../src/grader/grade.ts';
-import type { Decider } from '../../../../../src/simulation/kernel/types.ts';
-import { catalogue } from '../../../../../src/worlds/registry/library.ts';
-import { grantVote } from '../../../../../src/worlds/replicated-queue/teaching/exercises/grantVote/index.ts';
-import { isCommitted } from '../../../../../src/worlds/replicated-queue/teaching/exercises/isCommitted/index.ts';
-import { world as replicatedQueue } from '../../../../../src/worlds/replicated-queue/world.ts';
+import type { Decider } from '#engine/simulation/kernel/types.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { decideWith } from '#runs/grader/grade.ts';
+import { grantVote } from '#worlds/raft/teaching/exercises/grantVote/index.ts';
+import { isCommitted } from '#worlds/raft/teaching/exercises/isCommitted/index.ts';
+import { world as replicatedQueue } from '#worlds/raft/world.ts';
+import { catalogue } from '#worlds/registry/library.ts';
 
 const preset = catalogue.presets.find((one) => one.preset === 'chaos-raft')!;
 

@@ -1,16 +1,12 @@
 import { expect, it } from 'vitest';
-import { runScenario } from '../../../../../src/analysis/run.ts';
-import { gradeVersion } from '../../../../../src/grader/gradeVersion.ts';
-import type { Json } from '../../../../../src/simulation/kernel/types.ts';
-import { getRunMetric } from '../../../../../src/worlds/registry/runMetric.ts';
-import { catalogue } from '../../../../../src/worlds/shared-state/play.ts';
-import { save } from '../../../../../src/worlds/shared-state/teaching/exercises/save/index.ts';
-import {
-  type Counter,
-  neverRaised,
-  newVersion,
-} from '../../../../../src/worlds/shared-state/teaching/exercises/save/versions.ts';
-import { world } from '../../../../../src/worlds/shared-state/world.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { gradeVersion } from '#runs/grader/gradeVersion.ts';
+import { getRunMetric } from '#worlds/registry/runMetric.ts';
+import { catalogue } from '#worlds/shared-state/play.ts';
+import { save } from '#worlds/shared-state/teaching/exercises/save/index.ts';
+import { type Counter, neverRaised, newVersion } from '#worlds/shared-state/teaching/exercises/save/versions.ts';
+import { world } from '#worlds/shared-state/world.ts';
 import { testExercise } from '../../../../support/exercises.ts';
 import { getFailures } from '../../../../support/gradeRule.ts';
 

@@ -1,18 +1,14 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { decideWith } from '../../../../../src/grader/grade.ts';
-import type { Json } from '../../../../../src/simulation/kernel/types.ts';
-import { catalogue } from '../../../../../src/worlds/registry/library.ts';
-import { type Assignment, assignors } from '../../../../../src/worlds/streams/model/protocol/assignors.ts';
-import { listPartitions } from '../../../../../src/worlds/streams/model/protocol/records.ts';
-import type { AssignQuestion } from '../../../../../src/worlds/streams/model/protocol/rules.ts';
-import {
-  findImbalance,
-  findNeedlessMoves,
-  findOwnerFlaw,
-} from '../../../../../src/worlds/streams/teaching/exercises/assign/checks.ts';
-import { assign } from '../../../../../src/worlds/streams/teaching/exercises/assign/index.ts';
-import { world as streams } from '../../../../../src/worlds/streams/world.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import { decideWith } from '#runs/grader/grade.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { type Assignment, assignors } from '#worlds/streams/model/protocol/assignors.ts';
+import { listPartitions } from '#worlds/streams/model/protocol/records.ts';
+import type { AssignQuestion } from '#worlds/streams/model/protocol/rules.ts';
+import { findImbalance, findNeedlessMoves, findOwnerFlaw } from '#worlds/streams/teaching/exercises/assign/checks.ts';
+import { assign } from '#worlds/streams/teaching/exercises/assign/index.ts';
+import { world as streams } from '#worlds/streams/world.ts';
 import { testExercise } from '../../../../support/exercises.ts';
 import { getFailures } from '../../../../support/gradeRule.ts';
 

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import type { Json } from '../../../../../src/simulation/kernel/types.ts';
-import { catalogue } from '../../../../../src/worlds/registry/library.ts';
-import type { OffsetToCommitQuestion } from '../../../../../src/worlds/streams/model/protocol/rules.ts';
-import { offsetToCommit } from '../../../../../src/worlds/streams/teaching/exercises/offsetToCommit/index.ts';
-import { world as streams } from '../../../../../src/worlds/streams/world.ts';
+import type { Json } from '#engine/simulation/kernel/types.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import type { OffsetToCommitQuestion } from '#worlds/streams/model/protocol/rules.ts';
+import { offsetToCommit } from '#worlds/streams/teaching/exercises/offsetToCommit/index.ts';
+import { world as streams } from '#worlds/streams/world.ts';
 import { testExercise } from '../../../../support/exercises.ts';
 import { getFailures } from '../../../../support/gradeRule.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { ScenarioEntry } from '../../../../../src/simulation/scenarios/types.ts';
-import { BATCH_FAILED_REASON } from '../../../../../src/worlds/work-queue/model/protocol/index.ts';
-import { world } from '../../../../../src/worlds/work-queue/world.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { BATCH_FAILED_REASON } from '#worlds/work-queue/model/protocol/index.ts';
+import { world } from '#worlds/work-queue/world.ts';
 import { NO_DELAY, WorkQueueRun } from '../../../../support/workQueue.ts';
 
 /** The worker fetches all four jobs at 2 s. Each takes a second. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Parameters } from '../../../../../src/simulation/kernel/types.ts';
-import type { ScenarioEntry } from '../../../../../src/simulation/scenarios/types.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import { NO_DELAY, WorkQueueRun } from '../../../../support/workQueue.ts';
 
 const one = { ...NO_DELAY, itemCount: 1, workers: 1, processingMs: 100 };

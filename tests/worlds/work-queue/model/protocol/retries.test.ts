@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { retryStrategies } from '../../../../../src/worlds/work-queue/model/protocol/index.ts';
-import { backoffDelayMs } from '../../../../../src/worlds/work-queue/model/protocol/retries/exponential.ts';
+import { retryStrategies } from '#worlds/work-queue/model/protocol/index.ts';
+import { backoffDelayMs } from '#worlds/work-queue/model/protocol/retries/exponential.ts';
 import { NO_DELAY, WorkQueueRun } from '../../../../support/workQueue.ts';
 
 /** Source: AWS Architecture Blog, "Exponential Backoff And Jitter" (base·2ⁿ, the first retry is n = 1). */

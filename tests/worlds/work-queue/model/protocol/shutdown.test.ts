@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { ScenarioEntry } from '../../../../../src/simulation/scenarios/types.ts';
-import { getReleaseAfterMs, SHUTDOWN_REASON } from '../../../../../src/worlds/work-queue/model/protocol/index.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { getReleaseAfterMs, SHUTDOWN_REASON } from '#worlds/work-queue/model/protocol/index.ts';
 import { NO_DELAY, WorkQueueRun } from '../../../../support/workQueue.ts';
 
 /** Worker 1 starts the only job at 1 s. Worker 2 is idle. */

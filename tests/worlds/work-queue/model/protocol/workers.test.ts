@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ScenarioEntry } from '../../../../../src/simulation/scenarios/types.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import { NO_DELAY, WorkQueueRun } from '../../../../support/workQueue.ts';
 
 const one = { ...NO_DELAY, itemCount: 1, workers: 1, processingMs: 1_000 };

@@ -1,23 +1,19 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it, test } from 'vitest';
-import { runScenario } from '../../../../../src/analysis/run.ts';
-import { stressTestRule } from '../../../../../src/grader/stressTest.ts';
-import { draw } from '../../../../../src/simulation/kernel/random.ts';
-import type { Json, Parameters } from '../../../../../src/simulation/kernel/types.ts';
-import { catalogue } from '../../../../../src/worlds/registry/library.ts';
-import { createTestCaseScenario } from '../../../../../src/worlds/shared/exercises/exercise.ts';
-import type { Params } from '../../../../../src/worlds/work-queue/model/parameters.ts';
-import { getRetryStrategy } from '../../../../../src/worlds/work-queue/model/protocol/retries/index.ts';
-import type { AfterFailure } from '../../../../../src/worlds/work-queue/model/protocol/retryStrategy.ts';
-import { AFTER_FAILURE } from '../../../../../src/worlds/work-queue/model/protocol/rules.ts';
-import { generateRule } from '../../../../../src/worlds/work-queue/teaching/exercises/afterFailure/fromSettings.ts';
-import { afterFailure } from '../../../../../src/worlds/work-queue/teaching/exercises/afterFailure/index.ts';
-import {
-  giveUp,
-  retryAfter,
-  retryNow,
-} from '../../../../../src/worlds/work-queue/teaching/exercises/afterFailure/versions.ts';
-import { world as workQueue } from '../../../../../src/worlds/work-queue/world.ts';
+import { draw } from '#engine/simulation/kernel/random.ts';
+import type { Json, Parameters } from '#engine/simulation/kernel/types.ts';
+import { runScenario } from '#runs/analysis/run.ts';
+import { stressTestRule } from '#runs/grader/stressTest.ts';
+import { createTestCaseScenario } from '#worlds/common/exercises/exercise.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import type { Params } from '#worlds/work-queue/model/parameters.ts';
+import { getRetryStrategy } from '#worlds/work-queue/model/protocol/retries/index.ts';
+import type { AfterFailure } from '#worlds/work-queue/model/protocol/retryStrategy.ts';
+import { AFTER_FAILURE } from '#worlds/work-queue/model/protocol/rules.ts';
+import { generateRule } from '#worlds/work-queue/teaching/exercises/afterFailure/fromSettings.ts';
+import { afterFailure } from '#worlds/work-queue/teaching/exercises/afterFailure/index.ts';
+import { giveUp, retryAfter, retryNow } from '#worlds/work-queue/teaching/exercises/afterFailure/versions.ts';
+import { world as workQueue } from '#worlds/work-queue/world.ts';
 import { compileToFunction, testExercise } from '../../../../support/exercises.ts';
 import { getFailures } from '../../../../support/gradeRule.ts';
 import { TAUGHT_BACKOFF } from '../../../../support/sampleRules.ts';

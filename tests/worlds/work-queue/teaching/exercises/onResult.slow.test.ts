@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { explain } from '../../../../../src/analysis/explain.ts';
-import { recordRun } from '../../../../../src/analysis/record.ts';
-import { decideWith, gradeTestCase } from '../../../../../src/grader/grade.ts';
-import type { RecordedRun } from '../../../../../src/narration/runHistory.ts';
-import type { Answer, WhySubject } from '../../../../../src/narration/why.ts';
-import type { Json, TraceEntry } from '../../../../../src/simulation/kernel/types.ts';
-import { catalogue } from '../../../../../src/worlds/registry/library.ts';
-import type { RuleVersion } from '../../../../../src/worlds/shared/exercises/exercise.ts';
-import { ON_RESULT } from '../../../../../src/worlds/shared/model/onResult.ts';
-import { onResult } from '../../../../../src/worlds/work-queue/teaching/exercises/onResult/index.ts';
-import { ignore, save } from '../../../../../src/worlds/work-queue/teaching/exercises/onResult/versions.ts';
-import { world as workQueue } from '../../../../../src/worlds/work-queue/world.ts';
+import type { RecordedRun } from '#engine/narration/runHistory.ts';
+import type { Answer, WhySubject } from '#engine/narration/why.ts';
+import type { Json, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import { explain } from '#runs/analysis/explain.ts';
+import { recordRun } from '#runs/analysis/record.ts';
+import { decideWith, gradeTestCase } from '#runs/grader/grade.ts';
+import type { RuleVersion } from '#worlds/common/exercises/exercise.ts';
+import { ON_RESULT } from '#worlds/common/model/onResult.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { onResult } from '#worlds/work-queue/teaching/exercises/onResult/index.ts';
+import { ignore, save } from '#worlds/work-queue/teaching/exercises/onResult/versions.ts';
+import { world as workQueue } from '#worlds/work-queue/world.ts';
 import { testExercise } from '../../../../support/exercises.ts';
 
 testExercise(

@@ -1,5 +1,5 @@
 import ts from '@typescript/typescript6';
-import { createDeclarations } from '../../../../grader/programs/declarations.ts';
+import { createDeclarations } from '#runs/grader/programs/declarations.ts';
 import { getGlobalDeclarations } from '../globals.ts';
 import type { Answers, Question } from '../protocol.ts';
 import { annotate } from './annotate.ts';

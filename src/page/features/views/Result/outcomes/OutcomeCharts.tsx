@@ -1,16 +1,12 @@
 import { type KeyboardEvent, type PointerEvent, useMemo, useRef, useState } from 'react';
-import { formatSpokenTime, spellOut } from '../../../../format/spoken.ts';
-import type { Box } from '../../../../scene/parts/box.ts';
-import { drawOutcomes } from '../../../../scene/result/outcomes/drawOutcomes.ts';
-import {
-  describeMoment,
-  findNearestIndex,
-  type OutcomeHistory,
-} from '../../../../scene/result/outcomes/outcomeHistory.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
+import { formatSpokenTime, spellOut } from '#common/format/spoken.ts';
+import { clamp } from '#common/utils/math.ts';
+import { capitalize } from '#common/utils/text.ts';
+import type { Box } from '#engine/scene/parts/box.ts';
+import { drawOutcomes } from '#engine/scene/result/outcomes/drawOutcomes.ts';
+import { describeMoment, findNearestIndex, type OutcomeHistory } from '#engine/scene/result/outcomes/outcomeHistory.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 import { VisuallyHidden } from '../../../../ui/index.ts';
-import { clamp } from '../../../../utils/math.ts';
-import { capitalize } from '../../../../utils/text.ts';
 import { usePauseAndSeek } from '../../../session/parts/usePauseAndSeek.ts';
 import { useSessionStore } from '../../../session/useSession.ts';
 import stage from '../../../stage/Stage.module.css';

@@ -1,12 +1,12 @@
-import type { PlaygroundRun } from '../../../../forks/playgroundRun.ts';
-import { getEntryMicros } from '../../../../playback/editableScenario.ts';
-import type { MarkedAction } from '../../../../scene/result/outcomes/outcomeHistory.ts';
-import type { Command, Micros, Parameters, WorldView } from '../../../../simulation/kernel/types.ts';
-import { isSwitch, readOption, setsRow } from '../../../../simulation/scenarios/fixRows.ts';
-import { formatCommand, formatTarget } from '../../../../simulation/scenarios/formatCommand.ts';
-import { sortedJson } from '../../../../simulation/scenarios/json.ts';
-import { applyTerms } from '../../../../simulation/scenarios/terms.ts';
-import type { World } from '../../../../simulation/scenarios/types.ts';
+import type { MarkedAction } from '#engine/scene/result/outcomes/outcomeHistory.ts';
+import type { Command, Micros, Parameters, WorldView } from '#engine/simulation/kernel/types.ts';
+import { isSwitch, readOption, setsRow } from '#engine/simulation/scenarios/fixRows.ts';
+import { formatCommand, formatTarget } from '#engine/simulation/scenarios/formatCommand.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
+import type { World } from '#engine/simulation/scenarios/types.ts';
+import type { PlaygroundRun } from '#runs/forks/playgroundRun.ts';
+import { getEntryMicros } from '#runs/playback/editableScenario.ts';
 import { getPressCommands } from '../../../session/pressCommands.ts';
 
 /** One use of one control. */

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { shallow } from 'zustand/shallow';
-import { findNearestIndex, type OutcomeHistory } from '../../../../scene/result/outcomes/outcomeHistory.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
+import { findNearestIndex, type OutcomeHistory } from '#engine/scene/result/outcomes/outcomeHistory.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 import { runInSlices } from '../../../../ui/runInSlices.ts';
 import { getCounterfactualStore } from '../../../session/counterfactual/counterfactualStore.ts';
 import { useSession, useSessionStore } from '../../../session/useSession.ts';

@@ -1,4 +1,4 @@
-import { formatCounted } from '../../../../format/format.ts';
+import { formatCounted } from '#common/format/format.ts';
 import type { ParsedAttempt } from '../../parsedAttempt.ts';
 import { deferIdleWaits } from '../deferredJobs.ts';
 import { getText } from '../jsonFields.ts';

@@ -1,6 +1,6 @@
 // Sources: the default logger in lib/oban/telemetry.ex, in Oban 1 (no job ids) and 2, and Oban's changelog.
 
-import type { NextRetry } from '../../../../simulation/log-evidence/nextRetry.ts';
+import type { NextRetry } from '#engine/simulation/log-evidence/nextRetry.ts';
 import { getNumber, getText, isFields } from '../jsonFields.ts';
 import type { JobEvent, LogLine, LogSystem } from '../types.ts';
 

@@ -1,5 +1,5 @@
-import type { FailureTexts } from '../../../../../failures/failureTexts.ts';
-import { PRODUCT_SOURCES } from '../../../../../failures/productSources.ts';
+import type { FailureTexts } from '#engine/failures/failureTexts.ts';
+import { PRODUCT_SOURCES } from '#engine/failures/productSources.ts';
 import type { LeaderElection } from '../../../model/types.ts';
 import { BLOB_ERRORS, CLIENT_GO, CURATOR_CONNECTION, KUBERNETES_LEASE, PATRONI_HA, REDSYNC_ERRORS } from './sources.ts';
 

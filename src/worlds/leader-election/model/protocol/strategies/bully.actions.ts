@@ -1,5 +1,5 @@
-import { createAddress } from '../../../../../simulation/kernel/addresses.ts';
-import type { EventOf } from '../../../../../simulation/machines/typedMachine.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { EventOf } from '#engine/simulation/machines/typedMachine.ts';
 import { getNumber, getPeers } from '../addresses.ts';
 import {
   cancelTimer,

@@ -1,6 +1,6 @@
-import { msToMicros } from '../../../../../simulation/kernel/time.ts';
-import type { Address, Micros } from '../../../../../simulation/kernel/types.ts';
-import type { EventOf } from '../../../../../simulation/machines/typedMachine.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import type { EventOf } from '#engine/simulation/machines/typedMachine.ts';
 import { getNumber } from '../addresses.ts';
 import { type Env, type Event, note, type Result } from '../coordinator.ts';
 import { followLeader, watchLeader, watchNewLeader } from '../heartbeats.actions.ts';

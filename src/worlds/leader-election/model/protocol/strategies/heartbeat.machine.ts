@@ -1,4 +1,4 @@
-import { type ConfigOf, typedMachine } from '../../../../../simulation/machines/typedMachine.ts';
+import { type ConfigOf, typedMachine } from '#engine/simulation/machines/typedMachine.ts';
 import { createCoordinatorProcess, JOB_LIST_TRANSITIONS, LEADER_TRANSITIONS, peerSetup } from '../coordinator.setup.ts';
 import { NEW_COORDINATOR } from '../coordinator.ts';
 import type { CoordinatorSpec } from '../specs.ts';

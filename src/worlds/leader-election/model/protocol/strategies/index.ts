@@ -1,4 +1,4 @@
-import type { MachineProcess } from '../../../../../simulation/machines/machineProcess.ts';
+import type { MachineProcess } from '#engine/simulation/machines/machineProcess.ts';
 import type { Coordinator, ElectionStrategy, StrategyId } from '../types.ts';
 import { bully } from './bully.machine.ts';
 import { heartbeat } from './heartbeat.machine.ts';

@@ -1,6 +1,6 @@
-import { microsToMs } from '../../../../../simulation/kernel/time.ts';
-import { askLearnerRule } from '../../../../../simulation/machines/ruleHook.ts';
-import type { EventOf } from '../../../../../simulation/machines/typedMachine.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import { askLearnerRule } from '#engine/simulation/machines/ruleHook.ts';
+import type { EventOf } from '#engine/simulation/machines/typedMachine.ts';
 import { getNumber, LOCK_SERVICE } from '../addresses.ts';
 import { cancelTimer, type Effect, type Env, type Event, note, type Result, send, startTimer } from '../coordinator.ts';
 import type { LockRequest } from '../messages.ts';

@@ -1,4 +1,4 @@
-import type { EventOf } from '../../../../../simulation/machines/typedMachine.ts';
+import type { EventOf } from '#engine/simulation/machines/typedMachine.ts';
 import { getNumber, LOCK_SERVICE } from '../addresses.ts';
 import { type Effect, type Event, type Result, send, startTimer } from '../coordinator.ts';
 import { closeRequest, extendLease, forgetLease, getNextRequestId, isPending, sendRequest } from '../requests.ts';

@@ -1,4 +1,4 @@
-import { type ConfigOf, typedMachine } from '../../../../../simulation/machines/typedMachine.ts';
+import { type ConfigOf, typedMachine } from '#engine/simulation/machines/typedMachine.ts';
 import { getNumber } from '../addresses.ts';
 import {
   coordinatorSetup,

@@ -1,10 +1,10 @@
-import type { CheckFailure } from '../../../../../narration/entries.ts';
-import type { RecordedRun } from '../../../../../narration/runHistory.ts';
-import { plainText, timeLink } from '../../../../../narration/wording.ts';
-import { formatAddress } from '../../../../../simulation/kernel/addresses.ts';
-import { capitalize } from '../../../../../utils/text.ts';
-import { type Exercise, parseRuleVersions } from '../../../../shared/exercises/exercise.ts';
-import { getCallsUntil, type RuleCall, withMistake } from '../../../../shared/exercises/ruleCall.ts';
+import { capitalize } from '#common/utils/text.ts';
+import type { CheckFailure } from '#engine/narration/entries.ts';
+import type { RecordedRun } from '#engine/narration/runHistory.ts';
+import { plainText, timeLink } from '#engine/narration/wording.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import { type Exercise, parseRuleVersions } from '../../../../common/exercises/exercise.ts';
+import { getCallsUntil, type RuleCall, withMistake } from '../../../../common/exercises/ruleCall.ts';
 import { getToken } from '../../../explanations/entries.ts';
 import { ACCEPT, type AcceptQuestion } from '../../../model/protocol/rules.ts';
 import type { Entry, LeaderElection } from '../../../model/types.ts';

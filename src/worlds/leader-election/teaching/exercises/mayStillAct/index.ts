@@ -1,19 +1,19 @@
-import { formatMs } from '../../../../../format/duration.ts';
-import { type CheckFailure, formatEntryTime } from '../../../../../narration/entries.ts';
-import type { RecordedRun } from '../../../../../narration/runHistory.ts';
-import { plainText } from '../../../../../narration/wording.ts';
-import { formatAddress } from '../../../../../simulation/kernel/addresses.ts';
-import { microsToMs, msToMicros } from '../../../../../simulation/kernel/time.ts';
-import type { Address } from '../../../../../simulation/kernel/types.ts';
-import type { ScenarioEntry } from '../../../../../simulation/scenarios/types.ts';
-import { formatList } from '../../../../../utils/text.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatList } from '#common/utils/text.ts';
+import { type CheckFailure, formatEntryTime } from '#engine/narration/entries.ts';
+import type { RecordedRun } from '#engine/narration/runHistory.ts';
+import { plainText } from '#engine/narration/wording.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import {
   type Exercise,
   type ExerciseCheck,
   type ExerciseTestCase,
   parseRuleVersions,
-} from '../../../../shared/exercises/exercise.ts';
-import { withMistake } from '../../../../shared/exercises/ruleCall.ts';
+} from '../../../../common/exercises/exercise.ts';
+import { withMistake } from '../../../../common/exercises/ruleCall.ts';
 import { MAY_STILL_ACT } from '../../../model/protocol/rules.ts';
 import type { LeaderElection } from '../../../model/types.ts';
 import { describeEarlyStepDown, describeLateStepDown, type LeaseCall } from './mistakes.ts';

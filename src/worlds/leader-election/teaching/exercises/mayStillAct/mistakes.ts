@@ -1,5 +1,5 @@
-import { formatMs } from '../../../../../format/duration.ts';
-import type { RuleCall } from '../../../../shared/exercises/ruleCall.ts';
+import { formatMs } from '#common/format/duration.ts';
+import type { RuleCall } from '../../../../common/exercises/ruleCall.ts';
 import type { MayStillActQuestion } from '../../../model/protocol/rules.ts';
 
 export type LeaseCall = RuleCall<MayStillActQuestion, boolean>;

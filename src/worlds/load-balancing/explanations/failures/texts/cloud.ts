@@ -1,5 +1,5 @@
-import type { FailureTexts } from '../../../../../failures/failureTexts.ts';
-import { PRODUCT_SOURCES } from '../../../../../failures/productSources.ts';
+import type { FailureTexts } from '#engine/failures/failureTexts.ts';
+import { PRODUCT_SOURCES } from '#engine/failures/productSources.ts';
 import type { Distribution } from '../../../model/types.ts';
 
 export const cloud = {

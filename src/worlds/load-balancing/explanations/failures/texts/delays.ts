@@ -1,5 +1,5 @@
-import type { FailureTexts } from '../../../../../failures/failureTexts.ts';
-import { ALB_ACCESS_LOGS, HPA_CONTROLLER } from '../../../../../failures/serviceSources.ts';
+import type { FailureTexts } from '#engine/failures/failureTexts.ts';
+import { ALB_ACCESS_LOGS, HPA_CONTROLLER } from '#engine/failures/serviceSources.ts';
 import type { Distribution } from '../../../model/types.ts';
 
 export const delays = {

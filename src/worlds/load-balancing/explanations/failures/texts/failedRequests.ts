@@ -1,12 +1,12 @@
-import type { FailureTexts } from '../../../../../failures/failureTexts.ts';
-import { PRODUCT_SOURCES } from '../../../../../failures/productSources.ts';
+import type { FailureTexts } from '#engine/failures/failureTexts.ts';
+import { PRODUCT_SOURCES } from '#engine/failures/productSources.ts';
 import {
   ALB_ACCESS_LOGS,
   ALB_HEALTH_CHECKS,
   ALB_TARGET_GROUPS,
   ENVOY_CLUSTER_STATS,
   YARP_HEALTH_UPDATER,
-} from '../../../../../failures/serviceSources.ts';
+} from '#engine/failures/serviceSources.ts';
 import type { Distribution } from '../../../model/types.ts';
 
 export const failedRequests = {

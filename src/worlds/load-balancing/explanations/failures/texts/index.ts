@@ -1,4 +1,4 @@
-import type { FailureTexts } from '../../../../../failures/failureTexts.ts';
+import type { FailureTexts } from '#engine/failures/failureTexts.ts';
 import type { Distribution } from '../../../model/types.ts';
 import { fixTexts } from '../fixTexts.ts';
 import { procedures } from '../procedures.ts';

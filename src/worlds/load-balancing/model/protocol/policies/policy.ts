@@ -1,4 +1,4 @@
-import type { Env } from '../../../../../simulation/kernel/types.ts';
+import type { Env } from '#engine/simulation/kernel/types.ts';
 
 export type PolicyId = 'roundRobin' | 'random' | 'leastBusy' | 'twoChoices' | 'sharedQueue' | 'workStealing' | 'byHand';
 

@@ -1,6 +1,6 @@
-import { formatAddress } from '../../../../../simulation/kernel/addresses.ts';
-import { formatList } from '../../../../../utils/text.ts';
-import type { RuleCall } from '../../../../shared/exercises/ruleCall.ts';
+import { formatList } from '#common/utils/text.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { RuleCall } from '../../../../common/exercises/ruleCall.ts';
 import type { ChooseWorkerQuestion, CountedWorker } from '../../../model/protocol/rules.ts';
 
 /** The answer is the chosen worker's name. */

@@ -1,5 +1,5 @@
-import type { FailureTexts } from '../../../../../failures/failureTexts.ts';
-import { PRODUCT_SOURCES } from '../../../../../failures/productSources.ts';
+import type { FailureTexts } from '#engine/failures/failureTexts.ts';
+import { PRODUCT_SOURCES } from '#engine/failures/productSources.ts';
 import type { ReplicatedQueue } from '../../../model/types.ts';
 import { SERVER_1_LEADS, SLOW_MOTION } from './examples.ts';
 import { ETCD_METRICS } from './sources.ts';

@@ -1,4 +1,4 @@
-import type { FailureTexts } from '../../../../../failures/failureTexts.ts';
+import type { FailureTexts } from '#engine/failures/failureTexts.ts';
 import type { ReplicatedQueue } from '../../../model/types.ts';
 import { SERVER_1_LEADS, SLOW_MOTION } from './examples.ts';
 

@@ -1,5 +1,5 @@
-import { formatAddress } from '../../../../../simulation/kernel/addresses.ts';
-import type { RuleCall } from '../../../../shared/exercises/ruleCall.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { RuleCall } from '../../../../common/exercises/ruleCall.ts';
 import type { GrantVoteQuestion } from '../../../model/protocol/rules.ts';
 
 export type VoteCall = RuleCall<GrantVoteQuestion, boolean>;

@@ -1,10 +1,10 @@
-import type { CheckFailure } from '../../../../../narration/entries.ts';
-import { formatEntryTime, getEntriesOfKind } from '../../../../../narration/entries.ts';
-import { formatAddress } from '../../../../../simulation/kernel/addresses.ts';
-import type { Address } from '../../../../../simulation/kernel/types.ts';
-import { capitalize, formatList } from '../../../../../utils/text.ts';
-import { type Exercise, type ExerciseTestCase, parseRuleVersions } from '../../../../shared/exercises/exercise.ts';
-import type { RuleCall } from '../../../../shared/exercises/ruleCall.ts';
+import { capitalize, formatList } from '#common/utils/text.ts';
+import type { CheckFailure } from '#engine/narration/entries.ts';
+import { formatEntryTime, getEntriesOfKind } from '#engine/narration/entries.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { type Exercise, type ExerciseTestCase, parseRuleVersions } from '../../../../common/exercises/exercise.ts';
+import type { RuleCall } from '../../../../common/exercises/ruleCall.ts';
 import { IS_COMMITTED, type IsCommittedQuestion } from '../../../model/protocol/rules.ts';
 import type { RaftRun, RaftTraceEntry, ReplicatedQueue } from '../../../model/types.ts';
 import { committedEntryLost, createRandomFaultsCheck } from '../committedEntryLost.ts';

@@ -1,4 +1,4 @@
-import type { HarmCause } from '../../../../shared/programs/program.ts';
+import type { HarmCause } from '../../../../common/programs/program.ts';
 
 /*
  * The mistakes that a finding can prove. A lesson lists those that it teaches. Each sentence says only what the trace

@@ -1,7 +1,7 @@
-import { draw } from '../../../../../simulation/kernel/random.ts';
-import { microsToMs } from '../../../../../simulation/kernel/time.ts';
-import type { Address } from '../../../../../simulation/kernel/types.ts';
-import type { Direction } from '../../../../shared/programs/program.ts';
+import { draw } from '#engine/simulation/kernel/random.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import type { Direction } from '../../../../common/programs/program.ts';
 import { getMajoritySize, listServers } from '../../../model/protocol/index.ts';
 import type { RaftView, ReplicatedQueue } from '../../../model/types.ts';
 import type { ServerData, ServerDisk } from './driver.ts';

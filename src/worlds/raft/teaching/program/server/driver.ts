@@ -1,8 +1,8 @@
-import { msToMicros } from '../../../../../simulation/kernel/time.ts';
-import type { ProcessEvent } from '../../../../../simulation/kernel/types.ts';
-import { programProcess, readDuration } from '../../../../../simulation/programs/programProcess.ts';
-import type { PendingCall } from '../../../../../simulation/programs/protocol.ts';
-import { update } from '../../../../shared/programs/programCalls.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { ProcessEvent } from '#engine/simulation/kernel/types.ts';
+import { programProcess, readDuration } from '#engine/simulation/programs/programProcess.ts';
+import type { PendingCall } from '#engine/simulation/programs/protocol.ts';
+import { update } from '../../../../common/programs/programCalls.ts';
 import type { Params } from '../../../model/parameters.ts';
 import { NEW_SERVER } from '../../../model/protocol/boot.ts';
 import { type ClientRequest, initialConfiguration } from '../../../model/protocol/index.ts';

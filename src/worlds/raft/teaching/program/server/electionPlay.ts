@@ -1,5 +1,5 @@
-import { createFreePlay } from '../../../../shared/programs/freePlay.ts';
-import { FREE_PLAY_ID, type Level } from '../../../../shared/programs/program.ts';
+import { createFreePlay } from '../../../../common/programs/freePlay.ts';
+import { FREE_PLAY_ID, type Level } from '../../../../common/programs/program.ts';
 import type { ReplicatedQueue } from '../../../model/types.ts';
 import { freePlay, levels } from './levels.ts';
 

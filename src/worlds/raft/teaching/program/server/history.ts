@@ -1,5 +1,5 @@
-import type { Address, Micros, TraceEntry } from '../../../../../simulation/kernel/types.ts';
-import type { PendingCall } from '../../../../../simulation/programs/protocol.ts';
+import type { Address, Micros, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { PendingCall } from '#engine/simulation/programs/protocol.ts';
 import { cacheByRun } from '../../../explanations/failures/connectivity.ts';
 import { getMajoritySize, listServers } from '../../../model/protocol/index.ts';
 import type { RaftRun } from '../../../model/types.ts';

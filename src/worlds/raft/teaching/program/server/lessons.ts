@@ -1,4 +1,4 @@
-import type { Level } from '../../../../shared/programs/program.ts';
+import type { Level } from '../../../../common/programs/program.ts';
 import type { ReplicatedQueue } from '../../../model/types.ts';
 import type { Cause } from './causes.ts';
 import * as patterns from './patterns.ts';

@@ -1,6 +1,6 @@
-import type { ParamOverrides } from '../../../../../simulation/kernel/types.ts';
-import { createFreePlay } from '../../../../shared/programs/freePlay.ts';
-import type { Level } from '../../../../shared/programs/program.ts';
+import type { ParamOverrides } from '#engine/simulation/kernel/types.ts';
+import { createFreePlay } from '../../../../common/programs/freePlay.ts';
+import type { Level } from '../../../../common/programs/program.ts';
 import type { ReplicatedQueue } from '../../../model/types.ts';
 import { Director, type Goal, type Scene } from './director.ts';
 import * as lessons from './lessons.ts';

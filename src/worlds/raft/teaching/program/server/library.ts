@@ -1,4 +1,4 @@
-import type { Library } from '../../../../shared/programs/program.ts';
+import type { Library } from '../../../../common/programs/program.ts';
 import { describeRequest } from './runtime/notices.ts';
 
 export const library: Library = {

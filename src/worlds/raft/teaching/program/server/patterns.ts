@@ -1,7 +1,7 @@
-import { getPageAddress } from '../../../../../failures/pageId.ts';
-import { formatCounted } from '../../../../../format/format.ts';
-import { listEntries } from '../../../../shared/programs/levelHelpers.ts';
-import type { Pattern } from '../../../../shared/programs/program.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { getPageAddress } from '#engine/failures/pageId.ts';
+import { listEntries } from '../../../../common/programs/levelHelpers.ts';
+import type { Pattern } from '../../../../common/programs/program.ts';
 import type { RaftRun } from '../../../model/types.ts';
 
 /* What a run that has passed was measured to do, and why that works. */

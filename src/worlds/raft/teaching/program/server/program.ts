@@ -1,4 +1,4 @@
-import type { Program } from '../../../../shared/programs/program.ts';
+import type { Program } from '../../../../common/programs/program.ts';
 import type { ReplicatedQueue } from '../../../model/types.ts';
 import { serverDriver } from './driver.ts';
 import { electionPlay } from './electionPlay.ts';

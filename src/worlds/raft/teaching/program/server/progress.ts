@@ -1,8 +1,8 @@
-import { formatRunningSeconds } from '../../../../../format/clock.ts';
-import { formatCounted } from '../../../../../format/format.ts';
-import { formatAddress } from '../../../../../simulation/kernel/addresses.ts';
-import { microsToMs, msToMicros } from '../../../../../simulation/kernel/time.ts';
-import { describeWholeWait } from '../../../../shared/programs/extent.ts';
+import { formatRunningSeconds } from '#common/format/clock.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import { describeWholeWait } from '../../../../common/programs/extent.ts';
 import type { RaftRun } from '../../../model/types.ts';
 import { getLastSentIndex } from './findings/acknowledgements.ts';
 import { listLeaders, type StalledElection } from './findings/elections.ts';

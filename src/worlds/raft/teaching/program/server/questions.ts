@@ -1,5 +1,5 @@
-import { formatAddress } from '../../../../../simulation/kernel/addresses.ts';
-import type { Question } from '../../../../shared/programs/program.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Question } from '../../../../common/programs/program.ts';
 import type { RaftRun } from '../../../model/types.ts';
 import { findTwoLeaders } from './findings/elections.ts';
 import { findNoLeader } from './findings/leadership.ts';

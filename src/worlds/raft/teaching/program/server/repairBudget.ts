@@ -1,5 +1,5 @@
-import { formatAddress } from '../../../../../simulation/kernel/addresses.ts';
-import type { Check } from '../../../../shared/programs/program.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Check } from '../../../../common/programs/program.ts';
 import type { ReplicatedQueue } from '../../../model/types.ts';
 import { type Call, getClusterAt, getEntryMicros, listCalls } from './history.ts';
 import { createHarm, mark } from './report.ts';

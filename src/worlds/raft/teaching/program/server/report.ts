@@ -1,9 +1,9 @@
-import { formatCounted } from '../../../../../format/format.ts';
-import { formatAddress } from '../../../../../simulation/kernel/addresses.ts';
-import type { Address, Micros } from '../../../../../simulation/kernel/types.ts';
-import { capitalize, formatList } from '../../../../../utils/text.ts';
-import { listEntries } from '../../../../shared/programs/levelHelpers.ts';
-import type { Check, Harm } from '../../../../shared/programs/program.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { capitalize, formatList } from '#common/utils/text.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import { listEntries } from '../../../../common/programs/levelHelpers.ts';
+import type { Check, Harm } from '../../../../common/programs/program.ts';
 import type { RaftRun, ReplicatedQueue } from '../../../model/types.ts';
 import { getShortName } from '../../../picture/servers.ts';
 import { type Cause, describeCause } from './causes.ts';

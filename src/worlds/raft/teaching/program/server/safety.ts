@@ -1,6 +1,6 @@
-import { formatAddress } from '../../../../../simulation/kernel/addresses.ts';
-import type { TraceEntry } from '../../../../../simulation/kernel/types.ts';
-import type { ProgramExit } from '../../../../../simulation/programs/protocol.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { ProgramExit } from '#engine/simulation/programs/protocol.ts';
 import type { RaftRun } from '../../../model/types.ts';
 import { getShortName } from '../../../picture/servers.ts';
 import type { Cause } from './causes.ts';

@@ -1,4 +1,4 @@
-import type { Address } from '../../../../../simulation/kernel/types.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { type Directions, type Director, PATIENCE_MS, ROUND_TRIP_MS, type Scene } from './director.ts';
 import { DEFAULT_TIMEOUT_MS } from './runtime/rpc.ts';
 

@@ -1,4 +1,4 @@
-import type { Address } from '../../../../../simulation/kernel/types.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { getMajoritySize } from '../../../model/protocol/index.ts';
 import { hasNewerLog, type RaftState, type Saved } from './state.ts';
 

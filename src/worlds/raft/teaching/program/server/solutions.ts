@@ -1,4 +1,4 @@
-import { type Answers, edit } from '../../../../shared/programs/edits.ts';
+import { type Answers, edit } from '../../../../common/programs/edits.ts';
 
 /* Each level's solution is a change to the one before, and its wrong edits are classic bugs. */
 

@@ -1,5 +1,5 @@
-import type { Address, Json } from '../../../../../simulation/kernel/types.ts';
-import type { PendingCall } from '../../../../../simulation/programs/protocol.ts';
+import type { Address, Json } from '#engine/simulation/kernel/types.ts';
+import type { PendingCall } from '#engine/simulation/programs/protocol.ts';
 
 /* A learner's `state`, as its calls report it. The driver, the director and the checks all read it. */
 

@@ -1,4 +1,4 @@
-import type { Address } from '../../../../../simulation/kernel/types.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { type Directions, type Director, ROUND_TRIP_MS, type Scene } from './director.ts';
 
 /* Scenes in which one kind of message is slow, or one server falls behind. They give the rules something to check. */

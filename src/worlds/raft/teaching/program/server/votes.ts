@@ -1,4 +1,4 @@
-import { formatAddress } from '../../../../../simulation/kernel/addresses.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
 import type { RaftRun } from '../../../model/types.ts';
 import {
   type DoubleVote,

@@ -1,6 +1,6 @@
-import type { FailureTexts } from '../../../../../failures/failureTexts.ts';
-import { PRODUCT_SOURCES } from '../../../../../failures/productSources.ts';
-import { POD_LIFECYCLE, SPANNER_LOCK_STATS } from '../../../../../failures/serviceSources.ts';
+import type { FailureTexts } from '#engine/failures/failureTexts.ts';
+import { PRODUCT_SOURCES } from '#engine/failures/productSources.ts';
+import { POD_LIFECYCLE, SPANNER_LOCK_STATS } from '#engine/failures/serviceSources.ts';
 import type { SharedState } from '../../../model/types.ts';
 
 export const cloud = {

@@ -1,7 +1,7 @@
-import type { FailureTexts } from '../../../../../failures/failureTexts.ts';
-import { PRODUCT_SOURCES } from '../../../../../failures/productSources.ts';
-import { QUEUE_SOURCES } from '../../../../../failures/queueSources.ts';
-import { POD_LIFECYCLE } from '../../../../../failures/serviceSources.ts';
+import type { FailureTexts } from '#engine/failures/failureTexts.ts';
+import { PRODUCT_SOURCES } from '#engine/failures/productSources.ts';
+import { QUEUE_SOURCES } from '#engine/failures/queueSources.ts';
+import { POD_LIFECYCLE } from '#engine/failures/serviceSources.ts';
 import type { SharedState } from '../../../model/types.ts';
 
 export const wrongData = {

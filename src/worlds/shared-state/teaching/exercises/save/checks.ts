@@ -1,9 +1,9 @@
-import { type CheckFailure, formatEntryTime, getEntriesOfKind } from '../../../../../narration/entries.ts';
-import type { RecordedRun } from '../../../../../narration/runHistory.ts';
-import { formatAddress } from '../../../../../simulation/kernel/addresses.ts';
-import type { Address } from '../../../../../simulation/kernel/types.ts';
-import { capitalize } from '../../../../../utils/text.ts';
-import { getCallsUntil, withMistake } from '../../../../shared/exercises/ruleCall.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { type CheckFailure, formatEntryTime, getEntriesOfKind } from '#engine/narration/entries.ts';
+import type { RecordedRun } from '#engine/narration/runHistory.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { getCallsUntil, withMistake } from '../../../../common/exercises/ruleCall.ts';
 import type { Row } from '../../../model/sql/statement.ts';
 import type { SharedState } from '../../../model/types.ts';
 import { describeUpdate, type SaveCall } from './mistakes.ts';

@@ -1,4 +1,4 @@
-import { type Exercise, parseRuleVersions } from '../../../../shared/exercises/exercise.ts';
+import { type Exercise, parseRuleVersions } from '../../../../common/exercises/exercise.ts';
 import { SAVE } from '../../../model/protocol/rules.ts';
 import type { SharedState } from '../../../model/types.ts';
 import { findEndlessRetry, findMiscount, findUncountedLike } from './checks.ts';

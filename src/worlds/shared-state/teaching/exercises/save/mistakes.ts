@@ -1,4 +1,4 @@
-import type { RuleCall } from '../../../../shared/exercises/ruleCall.ts';
+import type { RuleCall } from '../../../../common/exercises/ruleCall.ts';
 import type { SaveDecision } from '../../../model/protocol/rules.ts';
 import type { Counter } from './versions.ts';
 

@@ -1,6 +1,6 @@
-import type { FailureTexts } from '../../../../../failures/failureTexts.ts';
-import { DESCRIBE_GROUP } from '../../../../../failures/kafkaCommands.ts';
-import { PRODUCT_SOURCES } from '../../../../../failures/productSources.ts';
+import type { FailureTexts } from '#engine/failures/failureTexts.ts';
+import { DESCRIBE_GROUP } from '#engine/failures/kafkaCommands.ts';
+import { PRODUCT_SOURCES } from '#engine/failures/productSources.ts';
 import type { Streams } from '../../../model/types.ts';
 import { KAFKA_FETCH_METRICS, KAFKA_OPERATIONS, KINESIS_METRICS } from './sources.ts';
 

@@ -1,5 +1,5 @@
-import type { FailureTexts } from '../../../../../failures/failureTexts.ts';
-import { DESCRIBE_GROUP } from '../../../../../failures/kafkaCommands.ts';
+import type { FailureTexts } from '#engine/failures/failureTexts.ts';
+import { DESCRIBE_GROUP } from '#engine/failures/kafkaCommands.ts';
 import type { Streams } from '../../../model/types.ts';
 import {
   KAFKA_COORDINATOR,

@@ -1,7 +1,7 @@
-import type { FailureTexts } from '../../../../../failures/failureTexts.ts';
-import { DESCRIBE_GROUP, DESCRIBE_TOPICS } from '../../../../../failures/kafkaCommands.ts';
-import { PRODUCT_SOURCES } from '../../../../../failures/productSources.ts';
-import { QUEUE_SOURCES } from '../../../../../failures/queueSources.ts';
+import type { FailureTexts } from '#engine/failures/failureTexts.ts';
+import { DESCRIBE_GROUP, DESCRIBE_TOPICS } from '#engine/failures/kafkaCommands.ts';
+import { PRODUCT_SOURCES } from '#engine/failures/productSources.ts';
+import { QUEUE_SOURCES } from '#engine/failures/queueSources.ts';
 import type { Streams } from '../../../model/types.ts';
 import {
   KAFKA_COORDINATOR,

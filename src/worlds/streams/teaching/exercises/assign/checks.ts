@@ -1,9 +1,9 @@
-import { inWords } from '../../../../../format/inWords.ts';
-import { formatEntryTime, getEntriesOfKind } from '../../../../../narration/entries.ts';
-import { formatAddress } from '../../../../../simulation/kernel/addresses.ts';
-import { describeValue } from '../../../../../simulation/scenarios/validation.ts';
-import { capitalize, formatList } from '../../../../../utils/text.ts';
-import type { ExerciseCheck } from '../../../../shared/exercises/exercise.ts';
+import { inWords } from '#common/format/inWords.ts';
+import { capitalize, formatList } from '#common/utils/text.ts';
+import { formatEntryTime, getEntriesOfKind } from '#engine/narration/entries.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import { describeValue } from '#engine/simulation/scenarios/validation.ts';
+import type { ExerciseCheck } from '../../../../common/exercises/exercise.ts';
 import { formatPartitions } from '../../../explanations/wording.ts';
 import type { ProposedAssignment } from '../../../model/protocol/rules.ts';
 import type { Streams } from '../../../model/types.ts';

@@ -1,4 +1,4 @@
-import { type Exercise, parseRuleVersions } from '../../../../shared/exercises/exercise.ts';
+import { type Exercise, parseRuleVersions } from '../../../../common/exercises/exercise.ts';
 import { ASSIGN } from '../../../model/protocol/rules.ts';
 import type { Streams } from '../../../model/types.ts';
 import { checkRebalances, findImbalance, findNeedlessMoves, findOwnerFlaw } from './checks.ts';

@@ -1,7 +1,7 @@
-import { type CheckFailure, formatEntryTime, getEntriesOfKind } from '../../../../../narration/entries.ts';
-import type { RecordedRun } from '../../../../../narration/runHistory.ts';
-import { formatAddress } from '../../../../../simulation/kernel/addresses.ts';
-import { getCallsUntil, withMistake } from '../../../../shared/exercises/ruleCall.ts';
+import { type CheckFailure, formatEntryTime, getEntriesOfKind } from '#engine/narration/entries.ts';
+import type { RecordedRun } from '#engine/narration/runHistory.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import { getCallsUntil, withMistake } from '../../../../common/exercises/ruleCall.ts';
 import { findOffset, formatPartition } from '../../../model/protocol/records.ts';
 import type { Streams } from '../../../model/types.ts';
 import { type CommitCall, describeCommit } from './mistakes.ts';

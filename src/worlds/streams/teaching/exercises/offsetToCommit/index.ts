@@ -1,4 +1,4 @@
-import { type Exercise, parseRuleVersions } from '../../../../shared/exercises/exercise.ts';
+import { type Exercise, parseRuleVersions } from '../../../../common/exercises/exercise.ts';
 import { OFFSET_TO_COMMIT } from '../../../model/protocol/rules.ts';
 import type { Streams } from '../../../model/types.ts';
 import { findLostRecord, findRepeatedRecord } from './checks.ts';

@@ -1,4 +1,4 @@
-import type { RuleCall } from '../../../../shared/exercises/ruleCall.ts';
+import type { RuleCall } from '../../../../common/exercises/ruleCall.ts';
 import type { OffsetToCommitQuestion } from '../../../model/protocol/rules.ts';
 
 export type CommitCall = RuleCall<OffsetToCommitQuestion, number>;

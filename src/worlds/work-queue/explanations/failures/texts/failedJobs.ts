@@ -1,7 +1,7 @@
-import type { FailureTexts } from '../../../../../failures/failureTexts.ts';
-import { PRODUCT_SOURCES } from '../../../../../failures/productSources.ts';
-import { QUEUE_SOURCES } from '../../../../../failures/queueSources.ts';
-import { SQS_DEDUPLICATION_NOTE } from '../../../../../failures/unsimulated/messaging.ts';
+import type { FailureTexts } from '#engine/failures/failureTexts.ts';
+import { PRODUCT_SOURCES } from '#engine/failures/productSources.ts';
+import { QUEUE_SOURCES } from '#engine/failures/queueSources.ts';
+import { SQS_DEDUPLICATION_NOTE } from '#engine/failures/unsimulated/messaging.ts';
 import type { WorkQueue } from '../../../model/types.ts';
 
 const FUNCTIONS_SCALE_IN = 'https://github.com/Azure/azure-functions-host/issues/6894';

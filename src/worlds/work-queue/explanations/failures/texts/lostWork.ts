@@ -1,6 +1,6 @@
-import type { FailureTexts } from '../../../../../failures/failureTexts.ts';
-import { PRODUCT_SOURCES } from '../../../../../failures/productSources.ts';
-import { QUEUE_SOURCES } from '../../../../../failures/queueSources.ts';
+import type { FailureTexts } from '#engine/failures/failureTexts.ts';
+import { PRODUCT_SOURCES } from '#engine/failures/productSources.ts';
+import { QUEUE_SOURCES } from '#engine/failures/queueSources.ts';
 import type { WorkQueue } from '../../../model/types.ts';
 
 export const lostWork = {

@@ -1,12 +1,12 @@
-import { formatMs } from '../../../../../format/duration.ts';
-import type { CheckFailure } from '../../../../../narration/entries.ts';
-import { formatEntryTime, getEntriesOfKind } from '../../../../../narration/entries.ts';
-import type { RecordedRun } from '../../../../../narration/runHistory.ts';
-import { formatOrdinal } from '../../../../../narration/wording.ts';
-import type { EntryOf } from '../../../../../simulation/kernel/types.ts';
-import { sumBy } from '../../../../../utils/math.ts';
-import { getCallsUntil, withMistake } from '../../../../shared/exercises/ruleCall.ts';
-import { findFirstUnfinishedJob, getEntryJobId } from '../../../../shared/exercises/unfinishedJobs.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { sumBy } from '#common/utils/math.ts';
+import type { CheckFailure } from '#engine/narration/entries.ts';
+import { formatEntryTime, getEntriesOfKind } from '#engine/narration/entries.ts';
+import type { RecordedRun } from '#engine/narration/runHistory.ts';
+import { formatOrdinal } from '#engine/narration/wording.ts';
+import type { EntryOf } from '#engine/simulation/kernel/types.ts';
+import { getCallsUntil, withMistake } from '../../../../common/exercises/ruleCall.ts';
+import { findFirstUnfinishedJob, getEntryJobId } from '../../../../common/exercises/unfinishedJobs.ts';
 import { REFUSED_REASON } from '../../../model/protocol/worker.ts';
 import type { WorkQueue } from '../../../model/types.ts';
 import {

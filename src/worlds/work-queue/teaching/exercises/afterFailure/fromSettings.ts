@@ -1,4 +1,4 @@
-import type { GeneratedRule } from '../../../../shared/exercises/exercise.ts';
+import type { GeneratedRule } from '../../../../common/exercises/exercise.ts';
 import type { Params } from '../../../model/parameters.ts';
 import type { Jitter } from '../../../model/protocol/retries/exponential.ts';
 

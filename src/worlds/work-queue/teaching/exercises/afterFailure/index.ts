@@ -1,5 +1,5 @@
-import type { ParamOverrides } from '../../../../../simulation/kernel/types.ts';
-import { type Exercise, parseRuleVersions } from '../../../../shared/exercises/exercise.ts';
+import type { ParamOverrides } from '#engine/simulation/kernel/types.ts';
+import { type Exercise, parseRuleVersions } from '../../../../common/exercises/exercise.ts';
 import { AFTER_FAILURE } from '../../../model/protocol/rules.ts';
 import type { WorkQueue } from '../../../model/types.ts';
 import {

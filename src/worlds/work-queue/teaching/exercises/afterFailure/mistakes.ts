@@ -1,6 +1,6 @@
-import { formatMs } from '../../../../../format/duration.ts';
-import { sumBy } from '../../../../../utils/math.ts';
-import type { RuleCall } from '../../../../shared/exercises/ruleCall.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { sumBy } from '#common/utils/math.ts';
+import type { RuleCall } from '../../../../common/exercises/ruleCall.ts';
 import type { AfterFailureDecision, Failed } from '../../../model/protocol/rules.ts';
 
 export type RetryCall = RuleCall<{ readonly failed: Failed }, AfterFailureDecision>;

@@ -1,4 +1,4 @@
-import type { Album, OnResultAnswer as Answer, Result } from '../../../../shared/model/onResult.ts';
+import type { Album, OnResultAnswer as Answer, Result } from '../../../../common/model/onResult.ts';
 
 /** The API of this exercise: what a learner's code calls to answer. */
 export const save = (key: string): Answer => ({ do: 'save', key });

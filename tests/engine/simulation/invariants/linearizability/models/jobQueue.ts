@@ -1,4 +1,4 @@
-import { type Model, UNKNOWN } from '../../../../../src/simulation/invariants/linearizability/index.ts';
+import { type Model, UNKNOWN } from '#engine/simulation/invariants/linearizability/index.ts';
 
 /** The requests of clients and workers to a queue. */
 export type JobQueueInput =

@@ -1,5 +1,5 @@
-import { type Model, UNKNOWN } from '../../../../../src/simulation/invariants/linearizability/index.ts';
-import { isSameList } from '../../../../../src/utils/values.ts';
+import { isSameList } from '#common/utils/values.ts';
+import { type Model, UNKNOWN } from '#engine/simulation/invariants/linearizability/index.ts';
 
 /** An operation on a list. If each value is appended once, a read reveals lost and duplicated values. */
 export type ListAppendInput =

@@ -1,4 +1,4 @@
-import { type Model, UNKNOWN } from '../../../../../src/simulation/invariants/linearizability/index.ts';
+import { type Model, UNKNOWN } from '#engine/simulation/invariants/linearizability/index.ts';
 
 export type MutexInput = {
   readonly kind: 'acquire' | 'release';

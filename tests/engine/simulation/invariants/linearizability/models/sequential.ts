@@ -1,4 +1,4 @@
-import { type Model, UNKNOWN } from '../../../../../src/simulation/invariants/linearizability/index.ts';
+import { type Model, UNKNOWN } from '#engine/simulation/invariants/linearizability/index.ts';
 
 /** An object defined by its transition function. `outputKey` must be equal for equal outputs. */
 export type SequentialObject<S, I, O> = {

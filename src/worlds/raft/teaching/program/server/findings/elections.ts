@@ -1,5 +1,5 @@
-import type { Address, Micros } from '../../../../../../simulation/kernel/types.ts';
-import { listEntries } from '../../../../../shared/programs/levelHelpers.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import { listEntries } from '../../../../../common/programs/levelHelpers.ts';
 import { cacheByRun } from '../../../../explanations/failures/connectivity.ts';
 import { listServers } from '../../../../model/protocol/index.ts';
 import type { RaftRun } from '../../../../model/types.ts';

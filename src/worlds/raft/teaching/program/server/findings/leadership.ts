@@ -1,6 +1,6 @@
-import { msToMicros } from '../../../../../../simulation/kernel/time.ts';
-import type { Address, Micros } from '../../../../../../simulation/kernel/types.ts';
-import { listEntries } from '../../../../../shared/programs/levelHelpers.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import { listEntries } from '../../../../../common/programs/levelHelpers.ts';
 import type { RaftRun } from '../../../../model/types.ts';
 import {
   type Call,

@@ -1,4 +1,4 @@
-import { listEntries } from '../../../../../shared/programs/levelHelpers.ts';
+import { listEntries } from '../../../../../common/programs/levelHelpers.ts';
 import { cacheByRun } from '../../../../explanations/failures/connectivity.ts';
 import type { RaftRun } from '../../../../model/types.ts';
 import {

@@ -1,6 +1,6 @@
-import { formatAddress } from '../../../../../../simulation/kernel/addresses.ts';
-import { msToMicros } from '../../../../../../simulation/kernel/time.ts';
-import type { Address } from '../../../../../../simulation/kernel/types.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { ROUND_TRIP_MS } from '../director.ts';
 import { hasTimingFault } from '../findings/stablePeriods.ts';
 import {

@@ -1,6 +1,6 @@
-import type { Address } from '../../../../../../simulation/kernel/types.ts';
-import { listEntries } from '../../../../../shared/programs/levelHelpers.ts';
-import type { RuleWarning } from '../../../../../shared/programs/program.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { listEntries } from '../../../../../common/programs/levelHelpers.ts';
+import type { RuleWarning } from '../../../../../common/programs/program.ts';
 import type { RaftRun } from '../../../../model/types.ts';
 import { type Call, getClusterAt, getStateAfter, listCalls } from '../history.ts';
 import { formatSubject } from '../report.ts';

@@ -1,5 +1,5 @@
-import type { Address } from '../../../../../../simulation/kernel/types.ts';
-import { update } from '../../../../../shared/programs/programCalls.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { update } from '../../../../../common/programs/programCalls.ts';
 import type { ClientReply, ClientRequest } from '../../../../model/protocol/index.ts';
 import { findJobId } from '../state.ts';
 import { note, runHandler, type ServerTurn } from './serverData.ts';

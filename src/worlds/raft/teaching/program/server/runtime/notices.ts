@@ -1,9 +1,9 @@
-import { formatCounted } from '../../../../../../format/format.ts';
-import type { Address, Json } from '../../../../../../simulation/kernel/types.ts';
-import { readDuration } from '../../../../../../simulation/programs/programProcess.ts';
-import type { Notice, PendingCall } from '../../../../../../simulation/programs/protocol.ts';
-import { formatList } from '../../../../../../utils/text.ts';
-import { isObject } from '../../../../../../utils/values.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { formatList } from '#common/utils/text.ts';
+import { isObject } from '#common/utils/values.ts';
+import type { Address, Json } from '#engine/simulation/kernel/types.ts';
+import { readDuration } from '#engine/simulation/programs/programProcess.ts';
+import type { Notice, PendingCall } from '#engine/simulation/programs/protocol.ts';
 import { getShortName } from '../../../../picture/servers.ts';
 import { applyChange, formatEntry, isSameEntry, type LogEntry } from '../state.ts';
 import { getAnswerField, getRequestKind, readAppend, readReply } from './rpc.ts';

@@ -1,8 +1,8 @@
-import type { Address } from '../../../../../../simulation/kernel/types.ts';
-import { readDuration } from '../../../../../../simulation/programs/programProcess.ts';
-import { type PendingCall, ProgramError } from '../../../../../../simulation/programs/protocol.ts';
-import { capitalize } from '../../../../../../utils/text.ts';
-import { readField, readKnown, update } from '../../../../../shared/programs/programCalls.ts';
+import { capitalize } from '#common/utils/text.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { readDuration } from '#engine/simulation/programs/programProcess.ts';
+import { type PendingCall, ProgramError } from '#engine/simulation/programs/protocol.ts';
+import { readField, readKnown, update } from '../../../../../common/programs/programCalls.ts';
 import {
   isCount,
   isEntry,

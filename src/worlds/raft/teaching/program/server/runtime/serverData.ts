@@ -1,5 +1,5 @@
-import type { Address, Json } from '../../../../../../simulation/kernel/types.ts';
-import type { Turn } from '../../../../../../simulation/programs/programProcess.ts';
+import type { Address, Json } from '#engine/simulation/kernel/types.ts';
+import type { Turn } from '#engine/simulation/programs/programProcess.ts';
 import type { Params } from '../../../../model/parameters.ts';
 import type * as Raft from '../../../../model/protocol/index.ts';
 import { append, EMPTY_LOG } from '../../../../model/protocol/index.ts';

@@ -1,7 +1,7 @@
-import { emptySmallMap } from '../../../../../../simulation/kernel/smallMap.ts';
-import type { Address } from '../../../../../../simulation/kernel/types.ts';
-import { type PendingCall, ProgramError } from '../../../../../../simulation/programs/protocol.ts';
-import { update } from '../../../../../shared/programs/programCalls.ts';
+import { emptySmallMap } from '#engine/simulation/kernel/smallMap.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import { type PendingCall, ProgramError } from '#engine/simulation/programs/protocol.ts';
+import { update } from '../../../../../common/programs/programCalls.ts';
 import type { Leadership } from '../../../../model/protocol/index.ts';
 import { isSameEntry, type LogEntry, type RaftState } from '../state.ts';
 import { applyCommitted } from './clientRequests.ts';

@@ -1,6 +1,6 @@
-import { compareAddresses } from '../../../../../../simulation/kernel/addresses.ts';
-import { microsToMs } from '../../../../../../simulation/kernel/time.ts';
-import type { Address, Micros } from '../../../../../../simulation/kernel/types.ts';
+import { compareAddresses } from '#engine/simulation/kernel/addresses.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import type { RaftRun } from '../../../../model/types.ts';
 import { ELECTION_MS } from '../director.ts';
 

@@ -1,13 +1,8 @@
-import { MAX_SEED } from '../../../../../../simulation/scenarios/scriptValidation.ts';
-import type { Checked } from '../../../../../../simulation/scenarios/types.ts';
-import {
-  accept,
-  describeValue,
-  formatAlternatives,
-  refuse,
-} from '../../../../../../simulation/scenarios/validation.ts';
-import { isObject } from '../../../../../../utils/values.ts';
-import type { FaultPlan } from '../../../../../shared/programs/faultPlan.ts';
+import { isObject } from '#common/utils/values.ts';
+import { MAX_SEED } from '#engine/simulation/scenarios/scriptValidation.ts';
+import type { Checked } from '#engine/simulation/scenarios/types.ts';
+import { accept, describeValue, formatAlternatives, refuse } from '#engine/simulation/scenarios/validation.ts';
+import type { FaultPlan } from '../../../../../common/programs/faultPlan.ts';
 import { AIMED_FAULTS, MESSAGE_KINDS, type Move, SERVER_EVENTS } from './moves.ts';
 
 export const MIN_SERVERS = 3;

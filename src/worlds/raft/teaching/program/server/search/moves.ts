@@ -1,6 +1,6 @@
-import { createAddress } from '../../../../../../simulation/kernel/addresses.ts';
-import { microsToMs, msToMicros } from '../../../../../../simulation/kernel/time.ts';
-import type { Address } from '../../../../../../simulation/kernel/types.ts';
+import { createAddress } from '#engine/simulation/kernel/addresses.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import { type Directions, type Director, ELECTION_MS } from '../director.ts';
 import type { watchBreaches } from '../rules/rule.ts';
 import type { RaftState } from '../state.ts';

@@ -1,6 +1,6 @@
-import { draw } from '../../../../../../simulation/kernel/random.ts';
-import { MAX_SEED } from '../../../../../../simulation/scenarios/scriptValidation.ts';
-import type { FaultPlan } from '../../../../../shared/programs/faultPlan.ts';
+import { draw } from '#engine/simulation/kernel/random.ts';
+import { MAX_SEED } from '#engine/simulation/scenarios/scriptValidation.ts';
+import type { FaultPlan } from '../../../../../common/programs/faultPlan.ts';
 import { getMajoritySize } from '../../../../model/protocol/index.ts';
 import { countJobs, sumWaitsMs } from './checkPlan.ts';
 import { AIMED_FAULTS, type Move, type Target } from './moves.ts';

@@ -1,6 +1,6 @@
-import { msToMicros } from '../../../../../../simulation/kernel/time.ts';
-import { createFreePlay } from '../../../../../shared/programs/freePlay.ts';
-import { type FaultSearch, PLAN_LEVEL_ID } from '../../../../../shared/programs/program.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { createFreePlay } from '../../../../../common/programs/freePlay.ts';
+import { type FaultSearch, PLAN_LEVEL_ID } from '../../../../../common/programs/program.ts';
 import type { RaftRun, ReplicatedQueue } from '../../../../model/types.ts';
 import { Director } from '../director.ts';
 import { listUndisturbedPeriods } from '../findings/stablePeriods.ts';

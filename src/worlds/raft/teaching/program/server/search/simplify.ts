@@ -1,4 +1,4 @@
-import type { FaultPlan } from '../../../../../shared/programs/faultPlan.ts';
+import type { FaultPlan } from '../../../../../common/programs/faultPlan.ts';
 import { MIN_SERVERS } from './checkPlan.ts';
 import type { Move } from './moves.ts';
 

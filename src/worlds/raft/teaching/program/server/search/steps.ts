@@ -1,10 +1,10 @@
-import { formatMs } from '../../../../../../format/duration.ts';
-import { formatShare } from '../../../../../../format/format.ts';
-import { formatAddress } from '../../../../../../simulation/kernel/addresses.ts';
-import { microsToMs, msToMicros } from '../../../../../../simulation/kernel/time.ts';
-import type { Address, Micros, TraceEntry } from '../../../../../../simulation/kernel/types.ts';
-import { capitalize, formatList } from '../../../../../../utils/text.ts';
-import type { FaultPlan, FaultStep } from '../../../../../shared/programs/faultPlan.ts';
+import { formatMs } from '#common/format/duration.ts';
+import { formatShare } from '#common/format/format.ts';
+import { capitalize, formatList } from '#common/utils/text.ts';
+import { formatAddress } from '#engine/simulation/kernel/addresses.ts';
+import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Address, Micros, TraceEntry } from '#engine/simulation/kernel/types.ts';
+import type { FaultPlan, FaultStep } from '../../../../../common/programs/faultPlan.ts';
 import type { RaftRun } from '../../../../model/types.ts';
 import { formatServers, formatSubject } from '../report.ts';
 import { type Action, listActions } from './actions.ts';

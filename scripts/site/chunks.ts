@@ -1,8 +1,9 @@
 import { normalizePath, type Rolldown } from 'vite';
-import { WORLD_IDS } from '#worlds/registry/ids.ts';
+import { getForWorld, WORLD_FOLDERS, WORLD_IDS } from '#worlds/registry/ids.ts';
 import { PROGRAM_LOCATIONS } from '#worlds/registry/programIds.ts';
 import { TOURS } from '#worlds/registry/tours.ts';
 
+const toWorldPath = (id: string, path: string) => `worlds/${getForWorld(WORLD_FOLDERS, id)}/${path}`;
 const toShapePaths = (...names: string[]) => names.map((name) => `engine/scene/shapes/${name}.ts`);
 
 /**
@@ -125,7 +126,7 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...toShapePaths('heading', 'laneWorker', 'nameHandle', 'pile', 'shelf', 'tally'),
     'worlds/common/picture/album.ts',
   ],
-  ...Object.fromEntries(WORLD_IDS.map((id) => [id, [`worlds/${id}/play.ts`]])),
+  ...Object.fromEntries(WORLD_IDS.map((id) => [id, [toWorldPath(id, 'play.ts')]])),
   // Tours and stories share these, and neither should load the other.
   screens: ['page/features/screens/', 'engine/tours/hideParts.ts', 'engine/tours/routineMessages.ts'],
   tour: ['page/features/tour/TourPage.tsx', 'engine/tours/'],
@@ -138,7 +139,7 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'page/features/story/openedStory.ts',
   ],
   story: ['page/features/authoring/story/StoryRoute.tsx', 'page/features/story/WatchSteps.tsx'],
-  ...Object.fromEntries(TOURS.map(({ world }) => [`tour-${world}`, [`worlds/${world}/teaching/tour/`]])),
+  ...Object.fromEntries(TOURS.map(({ world }) => [`tour-${world}`, [toWorldPath(world, 'teaching/tour/')]])),
   drawing: ['page/features/stage/drawing.ts'],
   scoreboard: ['page/features/player/readout/scoreboardParts.ts'],
   // With the chart and D3's scales, which Details and Result share.
@@ -150,7 +151,7 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'worlds/common/explanations/processNotes.ts',
   ],
   'entry-card': ['page/features/cards/logEntry/LogEntryCard.tsx', 'page/features/cards/logEntry/JobLogEntry.tsx'],
-  ...Object.fromEntries(WORLD_IDS.map((id) => [`cards-${id}`, [`worlds/${id}/cards.ts`]])),
+  ...Object.fromEntries(WORLD_IDS.map((id) => [`cards-${id}`, [toWorldPath(id, 'cards.ts')]])),
   panels: ['page/features/details/detailsPanels.ts', 'page/features/player/details/Details.tsx'],
   'raft-panels': ['page/features/details/raftPanels.ts'],
   views: [
@@ -173,11 +174,11 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   ...Object.fromEntries(
     WORLD_IDS.map((id) => [
       `fixes-${id}`,
-      [`worlds/${id}/explanations/failures/fixTexts.ts`, `worlds/${id}/explanations/failures/procedures.ts`],
+      [toWorldPath(id, 'explanations/failures/fixTexts.ts'), toWorldPath(id, 'explanations/failures/procedures.ts')],
     ]),
   ),
   verdict: ['page/features/player/guide/WrittenVerdict.tsx'],
-  ...Object.fromEntries(WORLD_IDS.map((id) => [`verdicts-${id}`, [`worlds/${id}/outcome.ts`]])),
+  ...Object.fromEntries(WORLD_IDS.map((id) => [`verdicts-${id}`, [toWorldPath(id, 'outcome.ts')]])),
   // The status line, *Result* and *Why?* share it. `runs/forks/help` comes with *Why?*, its only user.
   forks: ['page/features/session/counterfactual/counterfactualStore.ts'],
   dares: ['page/features/player/dares/dareComponents.ts'],
@@ -209,7 +210,7 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   'csharp-names': ['runs/grader/programs/csharpNames.ts', 'page/features/lessons/planContext.ts'],
   'story-editor': ['page/features/authoring/story/EditorPage.tsx', 'page/features/authoring/story/EditorDialog.tsx'],
   lessons: ['page/features/player/lessonComponents.ts', 'page/features/authoring/lessons/'],
-  ...Object.fromEntries(WORLD_IDS.map((id) => [`lesson-${id}`, [`worlds/${id}/teaching/workshop.ts`]])),
+  ...Object.fromEntries(WORLD_IDS.map((id) => [`lesson-${id}`, [toWorldPath(id, 'teaching/workshop.ts')]])),
   takeaways: ['page/features/lessons/takeaways/'],
   'failure-names': ['tools/config-check/failures.ts'],
   failures: ['page/app/pages/troubleshoot/TroubleshootPage.tsx'],
@@ -238,7 +239,7 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   ...Object.fromEntries(
     Object.entries(PROGRAM_LOCATIONS).map(([id, { world, folder }]) => [
       `program-${id}`,
-      [`worlds/${world}/teaching/${folder}/`],
+      [toWorldPath(world, `teaching/${folder}/`)],
     ]),
   ),
   notes: ['page/app/pages/facilitatorPages.ts'],

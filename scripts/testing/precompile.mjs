@@ -7,30 +7,15 @@ import { viteImportGlobPlugin } from 'rolldown/experimental';
 import { rawText } from '../bundle.mjs';
 
 const ROOT = join(import.meta.dirname, '../..');
-/** With every layer that they import, because a module that is no entry loses its unused exports. */
-const LAYERS = [
-  'analysis',
-  'config-check',
-  'curriculum',
-  'dares',
-  'failures',
-  'forks',
-  'format',
-  'log-parser',
-  'narration',
-  'playback',
-  'scene',
-  'simulation',
-  'tours',
-  'utils',
-  'vendors',
-  'worlds',
-];
+const LAYERS = ['common', 'engine', 'worlds', 'runs', 'tools'];
+/** Their tests use the sources. No compiled folder may import them, because a module that is no entry loses its unused exports. */
+const EXCLUDED = /^(common.package|engine.recipes|runs.(export|grader|live-protocol|stories))\b/;
 
 /** @param {string} folder It must be inside `node_modules`, or Vitest transforms its files again. */
 export async function precompile(folder) {
   const input = readdirSync(join(ROOT, 'src'), { recursive: true, encoding: 'utf8' })
     .filter((path) => LAYERS.includes(path.split(sep)[0] ?? '') && /(?<!\.d|browserWorker)\.ts$/.test(path))
+    .filter((path) => !EXCLUDED.test(path))
     .map((path) => join(ROOT, 'src', path));
   const bundle = await rolldown({
     cwd: ROOT,
@@ -39,7 +24,7 @@ export async function precompile(folder) {
     treeshake: false,
     logLevel: 'warn',
     // Node can't load the ES modules of jsonc-parser.
-    external: /^(?!jsonc-parser|[A-Z]:)[^./]/,
+    external: /^(?!jsonc-parser|[A-Z]:)[^./#]/,
     plugins: [viteImportGlobPlugin({ root: ROOT }), rawText],
   });
   await bundle.write({
@@ -62,8 +47,9 @@ export const precompiledPlugin = (folder) => ({
   name: 'lockstep:precompiled',
   enforce: 'pre',
   resolveId(id, importer) {
-    if (folder === undefined || importer === undefined || !/^\..*\.ts$/.test(id)) return;
-    const compiled = join(folder, relative(ROOT, resolve(dirname(importer), id))).replace(/\.ts$/, '.mjs');
+    if (folder === undefined || importer === undefined || !/^[.#].*\.ts$/.test(id)) return;
+    const source = id.startsWith('#') ? join(ROOT, 'src', id.slice(1)) : resolve(dirname(importer), id);
+    const compiled = join(folder, relative(ROOT, source)).replace(/\.ts$/, '.mjs');
     return existsSync(compiled) ? compiled : undefined;
   },
 });

@@ -60,7 +60,8 @@ const withoutCodeTerms = (source: SourceText): SourceText =>
 const isForDevelopers = ({ where }: SourceText) => where.includes('README.md');
 /** With Kubernetes' terms or an author's names there are no photos, so the album needs another name. */
 const isNeutralTerm = ({ where, text }: SourceText) =>
-  /^src\/(?:worlds\/distribution\/world|simulation\/scenarios\/nouns)\.ts/.test(where) && text === 'result store';
+  /^src\/(?:worlds\/load-balancing\/world|engine\/simulation\/scenarios\/nouns)\.ts/.test(where) &&
+  text === 'result store';
 const simulationTexts = texts
   .filter((text) => !isAboutRealSystems(text) && !isForDevelopers(text) && !isNeutralTerm(text))
   .map(withoutCodeTerms);
@@ -133,7 +134,7 @@ describe('each thing has one name', () => {
     );
     expect(findMatches(/^Partition$/, fullLabels)).toEqual([]);
     // Only the transport pauses, and it is not a part of any world.
-    const faultLabels = labels.filter(({ where }) => /^src\/(?:worlds|simulation)\//.test(where));
+    const faultLabels = labels.filter(({ where }) => /^src\/(?:worlds|engine\/simulation)\//.test(where));
     expect(findMatches(/^(?:Pause|Resume)\b/, faultLabels)).toEqual([]);
   });
 

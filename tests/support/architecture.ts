@@ -1,9 +1,12 @@
 import { posix } from 'node:path';
 import { findGlobals, findImports, type GlobalUse, type Node, parse, type Tree, walk } from './syntax.ts';
 
+/** The folders of `src`, from the bottom up. A file imports only from its own layer and from earlier ones. */
+export const LAYERS = ['common', 'engine', 'worlds', 'runs', 'tools', 'page', 'cli'];
+
 /** The rules for one folder or file of `src`. */
-export type Layer = {
-  /** A file imports only from its own layer and from lower levels. */
+export type Folder = {
+  /** Inside its layer, a file imports only from its own folder and from lower levels. */
   readonly level: number;
   /** The npm packages that it may import, including type imports. */
   readonly packages: readonly string[];
@@ -15,12 +18,12 @@ export type Layer = {
   readonly clock?: true;
   /** It may use `import.meta.glob`, `?worker` and `?raw`, which Node doesn't have. */
   readonly viteImports: boolean;
-  /** Its subfolders may not import each other, unless the imported one is a layer of its own. */
+  /** Its subfolders may not import each other, unless the imported one has rules of its own. */
   readonly isolatedFolders?: true;
 };
 
-/** Layers by their paths below `src`; `*` stands for one folder. The longest matching path wins. */
-export type Layers = { readonly [path: string]: Layer };
+/** Folders by their paths below `src`; `*` stands for one folder. The longest matching path wins. */
+export type Folders = { readonly [path: string]: Folder };
 
 const CLOCK = [
   'Date',
@@ -56,19 +59,23 @@ const EXACT_MATH = [
   'trunc',
 ].concat(['E', 'LN10', 'LN2', 'LOG10E', 'LOG2E', 'PI', 'SQRT1_2', 'SQRT2']);
 
-/** A relative import as a path from the project's root. */
-const resolveImport = (file: string, name: string): string =>
-  posix.join(posix.dirname(file), name.replace(/[?#].*$/, ''));
+const isProjectImport = (name: string): boolean => /^[.#]/.test(name);
+
+/** A relative import or a subpath import, as a path from the project's root. */
+export const resolveImport = (file: string, name: string): string =>
+  posix.join(name.startsWith('#') ? 'src' : posix.dirname(file), name.replace(/^#|\?.*$/g, ''));
+
+const getLayer = (file: string): string => file.split('/')[1]!;
 
 /** `d3-scale/src/x.js` → `d3-scale`; `@scope/name/sub` → `@scope/name`. */
 const getPackageName = (name: string): string => name.split('/', name.startsWith('@') ? 2 : 1).join('/');
 
-/** The key of a file's layer. */
-function findLayer(file: string, layers: Layers): string | undefined {
+/** The key of a file's folder. */
+function findFolder(file: string, folders: Folders): string | undefined {
   const segments = file.split('/').slice(1);
-  const fits = (layerPath: string): boolean =>
-    layerPath.split('/').every((step, k) => step === segments[k] || (step === '*' && k < segments.length - 1));
-  return Object.keys(layers)
+  const fits = (folderPath: string): boolean =>
+    folderPath.split('/').every((step, k) => step === segments[k] || (step === '*' && k < segments.length - 1));
+  return Object.keys(folders)
     .filter(fits)
     .reduce<string | undefined>(
       (best, candidate) => (candidate.length > (best?.length ?? 0) ? candidate : best),
@@ -76,40 +83,44 @@ function findLayer(file: string, layers: Layers): string | undefined {
     );
 }
 
-function checkImport(file: string, name: string, layers: Layers): string | undefined {
-  const layerPath = findLayer(file, layers);
-  if (layerPath === undefined) return 'is in no layer';
-  const layer = layers[layerPath]!;
-  if (!layer.viteImports && name.includes('?')) return `imports ${name}, which only Vite understands`;
+function checkImport(file: string, name: string, folders: Folders): string | undefined {
+  const folderPath = findFolder(file, folders);
+  if (folderPath === undefined) return 'is in a folder without rules';
+  const folder = folders[folderPath]!;
+  if (!folder.viteImports && name.includes('?')) return `imports ${name}, which only Vite understands`;
   if (name.startsWith('node:')) {
-    return layer.node?.includes(name) ? undefined : `imports ${name}, which ${layerPath} may not`;
+    return folder.node?.includes(name) ? undefined : `imports ${name}, which ${folderPath} may not`;
   }
-  if (!name.startsWith('.'))
-    return layer.packages.includes(getPackageName(name))
+  if (!isProjectImport(name))
+    return folder.packages.includes(getPackageName(name))
       ? undefined
-      : `imports the package ${getPackageName(name)}, which ${layerPath} may not`;
+      : `imports the package ${getPackageName(name)}, which ${folderPath} may not`;
   const target = resolveImport(file, name);
   if (!target.startsWith('src/')) return `imports ${name}, which is outside src`;
   if (posix.extname(target) === '') return `imports ${name} without its extension`;
-  const other = findLayer(target, layers);
-  if (other === undefined) return `imports ${name} from a folder that is in no layer`;
-  const [from, to] = [getIsolatedFolder(file, layers), getIsolatedFolder(target, layers)];
+  const other = findFolder(target, folders);
+  if (other === undefined) return `imports ${name} from a folder without rules`;
+  const [layer, otherLayer] = [getLayer(file), getLayer(target)];
+  if (LAYERS.indexOf(otherLayer) > LAYERS.indexOf(layer)) return `imports upwards, from ${layer} to ${otherLayer}`;
+  if (layer !== otherLayer) return name.startsWith('#') ? undefined : `imports ${name} without #${otherLayer}`;
+  if (name.startsWith('#')) return `imports ${name} from its own layer, which takes a relative path`;
+  const [from, to] = [getIsolatedFolder(file, folders), getIsolatedFolder(target, folders)];
   if (from !== undefined && to !== undefined && from !== to) return `imports ${to} from its sibling ${from}`;
-  if (other === layerPath) return undefined;
-  const { level } = layers[other]!;
-  if (level === layer.level) return `imports sideways, from ${layerPath} to ${other}`;
-  return level > layer.level ? `imports upwards, from ${layerPath} to ${other}` : undefined;
+  if (other === folderPath) return undefined;
+  const { level } = folders[other]!;
+  if (level === folder.level) return `imports sideways, from ${folderPath} to ${other}`;
+  return level > folder.level ? `imports upwards, from ${folderPath} to ${other}` : undefined;
 }
 
-/** The subfolder of a layer with `isolatedFolders` that contains a file. */
-function getIsolatedFolder(file: string, layers: Layers): string | undefined {
+/** The subfolder of a folder with `isolatedFolders` that contains a file. */
+function getIsolatedFolder(file: string, folders: Folders): string | undefined {
   const [, folder = '', part, ...rest] = file.split('/');
-  return layers[folder]?.isolatedFolders && !layers[`${folder}/${part}`] && rest.length > 0 ? part : undefined;
+  return folders[folder]?.isolatedFolders && !folders[`${folder}/${part}`] && rest.length > 0 ? part : undefined;
 }
 
 const getName = (node: unknown): unknown => (node as Node | undefined)?.name;
 
-function checkGlobal({ name, parent }: GlobalUse, layer: Layer): string | undefined {
+function checkGlobal({ name, parent }: GlobalUse, folder: Folder): string | undefined {
   const isObject = parent?.type === 'MemberExpression' && (parent.object as Node).type === 'Identifier';
   const member = isObject && getName(parent.object) === name ? parent : undefined;
   const plainMember = member?.computed === false ? getName(member.property) : undefined;
@@ -117,7 +128,7 @@ function checkGlobal({ name, parent }: GlobalUse, layer: Layer): string | undefi
     if (typeof plainMember === 'string' && EXACT_MATH.includes(plainMember)) return undefined;
     return `uses Math.${typeof plainMember === 'string' ? plainMember : '[…]'}, which differs between engines or between runs`;
   }
-  const forbidden = [...(layer.clock ? [] : CLOCK), ...BROWSER_APIS, ...PLATFORM_DEPENDENT];
+  const forbidden = [...(folder.clock ? [] : CLOCK), ...BROWSER_APIS, ...PLATFORM_DEPENDENT];
   if (name === 'globalThis' || name === 'self') {
     // The global object would give access to everything that is forbidden.
     if (member === undefined) return `passes ${name} as a value`;
@@ -128,9 +139,9 @@ function checkGlobal({ name, parent }: GlobalUse, layer: Layer): string | undefi
   return forbidden.includes(name) ? `uses ${name}` : undefined;
 }
 
-function* checkDeterminism(tree: Tree, layer: Layer): Generator<{ node: Node; why: string }> {
+function* checkDeterminism(tree: Tree, folder: Folder): Generator<{ node: Node; why: string }> {
   for (const use of findGlobals(tree.program)) {
-    const reason = checkGlobal(use, layer);
+    const reason = checkGlobal(use, folder);
     if (reason !== undefined) yield { node: use.node, why: reason };
   }
   for (const { node } of walk(tree.program)) {
@@ -164,18 +175,18 @@ function getImports(file: string, source: string, tree?: Tree): ReturnType<typeo
 }
 
 /** The violations in one file, each as `path:line message`. */
-export function checkFile(file: string, source: string, layers: Layers): readonly string[] {
+export function checkFile(file: string, source: string, folders: Folders): readonly string[] {
   const tree = parse(file, source);
   const violations: string[] = [];
-  const layer = layers[findLayer(file, layers) ?? ''];
+  const folder = folders[findFolder(file, folders) ?? ''];
   for (const { name, line } of getImports(file, source, tree)) {
-    const reason = name === undefined ? 'imports a computed path' : checkImport(file, name, layers);
+    const reason = name === undefined ? 'imports a computed path' : checkImport(file, name, folders);
     if (reason !== undefined) violations.push(`${file}:${line} ${reason}`);
   }
-  if (layer === undefined) return [`${file}:1 is in no layer`];
+  if (folder === undefined) return [`${file}:1 is in a folder without rules`];
   const findings = [
-    ...(layer.deterministic ? checkDeterminism(tree, layer) : []),
-    ...(layer.viteImports ? [] : checkViteImports(tree)),
+    ...(folder.deterministic ? checkDeterminism(tree, folder) : []),
+    ...(folder.viteImports ? [] : checkViteImports(tree)),
   ];
   for (const { node, why: reason } of findings) violations.push(`${file}:${tree.lineOf(node)} ${reason}`);
   return violations;
@@ -187,7 +198,7 @@ export function findDependencies(entry: string, files: ReadonlyMap<string, strin
   // The loop also visits the files that it adds.
   for (const file of found)
     for (const { name } of getImports(file, files.get(file) ?? ''))
-      if (name?.startsWith('.')) found.add(resolveImport(file, name));
+      if (name !== undefined && isProjectImport(name)) found.add(resolveImport(file, name));
   return [...found];
 }
 
@@ -201,7 +212,7 @@ export function findCycles(files: ReadonlyMap<string, string>): readonly string[
     if (source === undefined || visited.has(file)) return;
     visited.add(file);
     for (const { name } of getImports(file, source))
-      if (name?.startsWith('.')) visit(resolveImport(file, name), [...stack, file]);
+      if (name !== undefined && isProjectImport(name)) visit(resolveImport(file, name), [...stack, file]);
   };
   for (const file of files.keys()) visit(file, []);
   return cycles;

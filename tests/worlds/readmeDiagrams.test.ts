@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
 import { createStatechart, OFF, type Statechart } from '#engine/simulation/machines/statechart.ts';
 import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
+import { getForWorld, WORLD_FOLDERS } from '#worlds/registry/ids.ts';
 import { worlds } from '#worlds/registry/worlds.ts';
 import { getMachines } from '../support/statecharts.ts';
 
@@ -30,7 +31,7 @@ it.each(worlds)('the README of $id shows its main machine as the code defines it
   const params = getDefaultParameters(world);
   const main = world.processes.find(({ isMain }) => isMain)!;
   const chart = createStatechart(getMachines(world, params).get(main.kind)!, params);
-  const path = resolve(`src/worlds/${world.id}/README.md`);
+  const path = resolve(`src/worlds/${getForWorld(WORLD_FOLDERS, world.id)}/README.md`);
   const readme = readFileSync(path, 'utf8');
   expect(readme).toMatch(DIAGRAM);
   await expect(readme.replace(DIAGRAM, `${toMermaid(chart)}\n`)).toMatchFileSnapshot(path);

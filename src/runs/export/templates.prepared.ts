@@ -4,7 +4,10 @@ const [manifest] = Object.values(
   import.meta.glob<Manifest>('../../../package.json', { import: 'default', eager: true }),
 );
 const sources = import.meta.glob<string>(
-  ['../../examples/*/**/*.{ts,cs,csproj,props,targets,md}', '../../csharp/programs/{coordinator,worker}/starter.cs'],
+  [
+    '../../../examples/*/**/*.{ts,cs,csproj,props,targets,md}',
+    '../../../csharp/programs/{coordinator,worker}/starter.cs',
+  ],
   { query: '?raw', import: 'default', eager: true },
 );
 
@@ -12,7 +15,7 @@ const sources = import.meta.glob<string>(
 export const templates = Object.fromEntries(
   Object.entries(sources)
     .filter(([path]) => !/\/(bin|obj)\//.test(path))
-    .map(([path, text]) => [path.replace('../../', ''), text]),
+    .map(([path, text]) => [path.replace('../../../', ''), text]),
 );
 
 /** A project gets the versions that we test with. */

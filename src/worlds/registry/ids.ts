@@ -1,4 +1,4 @@
-/** All world ids, in front page order. Each is also the name of the folder that defines the world. */
+/** All world ids, in front page order. Links and files contain them, so they never change. */
 export const WORLD_IDS = [
   'work-queue',
   'distribution',
@@ -12,6 +12,16 @@ export type WorldId = (typeof WORLD_IDS)[number];
 
 /** One part for each world. A list that leaves out a world fails `tsc`. */
 export type ByWorld<Part> = { readonly [id in WorldId]: Part };
+
+/** Each world's folder in `src/worlds`. */
+export const WORLD_FOLDERS: ByWorld<string> = {
+  'work-queue': 'work-queue',
+  distribution: 'load-balancing',
+  'leader-election': 'leader-election',
+  'replicated-queue': 'raft',
+  streams: 'streams',
+  'shared-state': 'shared-state',
+};
 
 /** The parts in front page order. */
 export const inWorldOrder = <Part>(parts: ByWorld<Part>): readonly Part[] => WORLD_IDS.map((id) => parts[id]);

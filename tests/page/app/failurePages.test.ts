@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { unsimulatedFailures } from '#engine/failures/unsimulated/index.ts';
 import { failurePages, failureRedirects } from '#page/app/failurePages.prepared.ts';
 import { failureTextsByWorld } from '#worlds/registry/failureTexts.ts';
-import { getForWorld } from '#worlds/registry/ids.ts';
+import { getForWorld, WORLD_FOLDERS } from '#worlds/registry/ids.ts';
 import { getPlayground, getPlaygroundPreset, SETUP_IDS } from '../../support/playground/driver.ts';
 
 const pageIds = failurePages.map(({ id }) => id);
@@ -72,7 +72,10 @@ test.each(SETUP_IDS)('every fix of the playground %s is on a page', (setupId) =>
 
 /** The source of a world's detectors, and of the modules that build their fixes. */
 function readDetectors(world: string): string {
-  const folder = new URL(`../../../src/worlds/${world}/explanations/failures/`, import.meta.url);
+  const folder = new URL(
+    `../../../src/worlds/${getForWorld(WORLD_FOLDERS, world)}/explanations/failures/`,
+    import.meta.url,
+  );
   return readdirSync(folder)
     .filter((name) => name.endsWith('.ts') && name !== 'fixTexts.ts' && name !== 'procedures.ts')
     .map((name) => readFileSync(new URL(name, folder), 'utf8'))

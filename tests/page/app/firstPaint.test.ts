@@ -1,7 +1,8 @@
 // @vitest-environment node
 import { readFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { resolveImport } from '../../support/architecture.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 
@@ -10,8 +11,8 @@ function getStaticImports(file: string): string[] {
   // The build replaces a `.prepared.ts` module with the values it exports.
   if (!/\.tsx?$/.test(file) || file.endsWith('.prepared.ts')) return [];
   const source = readFileSync(join(ROOT, file), 'utf8');
-  const statements = source.matchAll(/^(?:import|export) (?!type )[^;]*?from '(\.[^']+)';/gm);
-  return [...statements].map(([, path]) => relative(ROOT, join(ROOT, dirname(file), path!)));
+  const statements = source.matchAll(/^(?:import|export) (?!type )[^;]*?from '([.#][^']+)';/gm);
+  return [...statements].map(([, path]) => resolveImport(file, path!));
 }
 
 /** These files and their transitive static imports. */

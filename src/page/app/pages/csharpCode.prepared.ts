@@ -11,7 +11,7 @@ const csharpSources = import.meta.glob<string>(['../../../../csharp/Recording.cs
   eager: true,
 });
 const typescriptSources = import.meta.glob<string>(
-  ['../../worlds/shared/model/*.ts', '../../worlds/*/model/protocol/*.ts'],
+  ['../../../worlds/common/model/*.ts', '../../../worlds/*/model/protocol/*.ts'],
   {
     query: '?raw',
     import: 'default',
@@ -30,11 +30,11 @@ function extractDeclaration(name: string, source = ''): string {
 export const csharpCode: { readonly [name: string]: { readonly csharp: string; readonly typescript: string } } =
   Object.fromEntries(
     csharpInterfaces.map(({ name, csharp, types, file }) => {
-      const declared = types.map((type) => extractDeclaration(type, typescriptSources[`../../${file}`]));
+      const declared = types.map((type) => extractDeclaration(type, typescriptSources[`../../../${file}`]));
       return [
         name,
         {
-          csharp: extractDeclaration(name, csharpSources[`../../../csharp/rules/${csharp}`]),
+          csharp: extractDeclaration(name, csharpSources[`../../../../csharp/rules/${csharp}`]),
           typescript: declared.join('\n\n'),
         },
       ];
@@ -42,4 +42,4 @@ export const csharpCode: { readonly [name: string]: { readonly csharp: string; r
   );
 
 /** The source of the test recorder for the C# series. */
-export const recorderSource: string = csharpSources['../../../csharp/Recording.cs'] ?? '';
+export const recorderSource: string = csharpSources['../../../../csharp/Recording.cs'] ?? '';

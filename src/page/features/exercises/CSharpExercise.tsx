@@ -27,7 +27,7 @@ export type CSharpExerciseProps = {
  * `grader/README.md`).
  */
 export default function CSharpExercise({ exercise, lines }: CSharpExerciseProps) {
-  const program = programs[`../../../csharp/rules/${exercise.id}/Program.cs`] ?? '';
+  const program = programs[`../../../../csharp/rules/${exercise.id}/Program.cs`] ?? '';
   const code =
     lines === undefined
       ? program

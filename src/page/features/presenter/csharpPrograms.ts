@@ -8,7 +8,7 @@ const sources = import.meta.glob<string>('../../../../csharp/programs/*/*.cs', {
   eager: true,
 });
 
-const readFile = (path: string): string => sources[`../../../csharp/programs/${path}`]!;
+const readFile = (path: string): string => sources[`../../../../csharp/programs/${path}`]!;
 
 /** The program with its texts, its starter and its solutions in C#. */
 export const toCSharpProgram = (program: Program): Program => withGuide(program, createCSharpGuide(program, readFile));

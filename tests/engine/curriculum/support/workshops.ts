@@ -5,6 +5,7 @@ import { fillPlaceholder, type ValueSource } from '#engine/curriculum/placeholde
 import { getReplacedRuns, isPlayed, type Step } from '#engine/curriculum/step.ts';
 import type { RunVerdict } from '#engine/curriculum/verdict.ts';
 import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
+import { getForWorld, WORLD_FOLDERS } from '#worlds/registry/ids.ts';
 import { lessons } from '#worlds/registry/lessons.ts';
 
 const contents = import.meta.glob<WorkshopContent>('../../../../src/worlds/*/teaching/workshop.ts', {
@@ -13,7 +14,7 @@ const contents = import.meta.glob<WorkshopContent>('../../../../src/worlds/*/tea
 });
 
 export const workshops = lessons.map((lesson) => {
-  const content = contents[`../../../../src/worlds/${lesson.world}/teaching/workshop.ts`]!;
+  const content = contents[`../../../../src/worlds/${getForWorld(WORLD_FOLDERS, lesson.world)}/teaching/workshop.ts`]!;
   const path = getLessonPath(content);
   const placed = [...path.all.values()];
   // Custom lessons still play the replaced runs.

@@ -209,11 +209,11 @@ function createCurrentLinks(): readonly string[] {
     [importLog('csharp-naive.jsonl', false), {}],
     [importLog('bullmq-outage.csv', false), { viewMs: 5_000 }],
     [importLog('rabbitmq-opentelemetry.jsonl', true), {}],
-    [importLog('ran-twice.csv', false, 'log-parser/diagnoses'), {}],
-    [importLog('one-class-fails.log', true, 'log-parser/diagnoses'), {}],
-    [importLog('pushed-back.log', false, 'log-parser/diagnoses'), {}],
-    [importLog('error-burst.log', false, 'log-parser/diagnoses'), {}],
-    [importLog('same-bug-every-retry.log', true, 'log-parser/diagnoses'), {}],
+    [importLog('ran-twice.csv', false, 'tools/log-parser/diagnoses'), {}],
+    [importLog('one-class-fails.log', true, 'tools/log-parser/diagnoses'), {}],
+    [importLog('pushed-back.log', false, 'tools/log-parser/diagnoses'), {}],
+    [importLog('error-burst.log', false, 'tools/log-parser/diagnoses'), {}],
+    [importLog('same-bug-every-retry.log', true, 'tools/log-parser/diagnoses'), {}],
     [withMessageFaults, { viewMs: 2_000, card: { kind: 'process', address: 'server-2' } }],
     [createScenario({ preset: 'exponential', seed: 13 }), {}],
     [createScenario({ preset: 'exponential' }), { viewMs: 9_000, card: { kind: 'job', id: 13 } }],
@@ -291,7 +291,7 @@ describe.each(listFiles())('%s', (file) => {
 
 type ReleasedLesson = { readonly link: string; readonly lesson: CustomLesson; readonly runs: readonly object[] };
 
-describe.each(readReleases<readonly ReleasedLesson[]>('simulation/scenarios/links/lessons'))(
+describe.each(readReleases<readonly ReleasedLesson[]>('engine/simulation/scenarios/links/lessons'))(
   'lessons of %s',
   (_, lessons) => {
     test.each(lessons)('$lesson.title opens with the same cards and runs', ({ link, lesson, runs }) => {
@@ -306,7 +306,7 @@ describe.each(readReleases<readonly ReleasedLesson[]>('simulation/scenarios/link
   },
 );
 
-describe.each(readReleases<Released>('simulation/scenarios/links/pictures'))(
+describe.each(readReleases<Released>('engine/simulation/scenarios/links/pictures'))(
   'the picture of %s',
   (file, { link, view, opens }) => {
     test('opens the same run at the same moment', () => {

@@ -107,7 +107,7 @@ test('shows the remaining errors on request', async () => {
 });
 
 test('says that the replay lacks the jobs that never started', async () => {
-  await openDialog(readLines('../cli/logs/unknown-task.log')).worker.finish();
+  await openDialog(readLines('../../cli/logs/unknown-task.log')).worker.finish();
   screen.getByText(/except for 4 jobs that ended without a finished attempt/);
   screen.getByRole('button', { name: 'Replay 8 of 12 jobs' });
   const link = within(screen.getByRole('table', { name: 'Errors' })).getByRole<HTMLAnchorElement>('link');
@@ -115,7 +115,7 @@ test('says that the replay lacks the jobs that never started', async () => {
 });
 
 test.each([
-  ['../cli/logs/unknown-task.log', true],
+  ['../../cli/logs/unknown-task.log', true],
   ['logs/pgboss-cancelled-a.csv', true],
   ['logs/several-days-a.log', true],
   ['diagnoses/outage-in-silence.csv', false],

@@ -26,7 +26,7 @@ test.each(csharpInterfaces)('shows the series’ $name beside ours, with links t
   for (const type of one.types) expect(part.getByText(new RegExp(`(type|interface) ${type}\\b[^]*\\}$`))).toBeTruthy();
   expect(part.getByRole('link')).toHaveAttribute('href', `#/play?s=${one.preset}`);
   expect(getWorldIdOfPreset(one.preset) !== undefined && isListed(one.preset)).toBe(true);
-  for (const exercise of one.exercises) expect(programs).toContain(`../../../csharp/rules/${exercise}/Program.cs`);
+  for (const exercise of one.exercises) expect(programs).toContain(`../../../../csharp/rules/${exercise}/Program.cs`);
 });
 
 test('marks exactly the members that the series lacks', () => {

@@ -22,16 +22,17 @@ const listUnion = (path: string, declaration: RegExp) => findAll(declaration.exe
 
 /** Two functions build their keys from a union type. */
 function expand(name: string): readonly string[] {
-  if (name === 'x.x') return listUnion('state/answerKeys.ts', /type QuestionKind =[^;]+/).map((kind) => `${kind}.x`);
+  if (name === 'x.x')
+    return listUnion('page/state/answerKeys.ts', /type QuestionKind =[^;]+/).map((kind) => `${kind}.x`);
   if (name !== 'build.x.x') return [name];
-  return listUnion('state/programProgress.ts', /name:[^,]+/).map(
+  return listUnion('page/state/programProgress.ts', /name:[^,]+/).map(
     (part) => `build.raft.${part === 'faults' ? 'faults.x' : part}`,
   );
 }
 
 test('every storage key in the page’s source is either exported or deliberately left out', () => {
   const names = readdirSync('src', { recursive: true, encoding: 'utf8' })
-    .filter((path) => /^(app|features|state|ui)\b.*\.tsx?$/.test(path))
+    .filter((path) => /^page\b.*\.tsx?$/.test(path))
     .flatMap((path) => findAll(read(path), /['"`]lockstep\.([^'"`]+)/g))
     .flatMap((name) => expand(name.replace(/\$\{[^}]*\}/g, 'x').replace(/\.$/, '.x')));
   const notExported = new Set(names.filter((name) => findEntryKind(`lockstep.${name}`) === undefined));

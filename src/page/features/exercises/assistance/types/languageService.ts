@@ -10,7 +10,7 @@ import { createErrorFilter } from './typeErrors.ts';
 /** The declarations of JavaScript's built-ins, without those that the sandbox lacks or that nobody needs there. */
 const LIBRARIES = import.meta.glob<string>(
   [
-    '../../../../../node_modules/@typescript/typescript6/node_modules/@typescript/old/lib/lib.es{5,20*.*,next.*}.d.ts',
+    '../../../../../../node_modules/@typescript/typescript6/node_modules/@typescript/old/lib/lib.es{5,20*.*,next.*}.d.ts',
     '!**/*.{full,intl,sharedmemory,temporal}.d.ts',
   ],
   { query: '?raw', import: 'default', eager: true, exhaustive: true },

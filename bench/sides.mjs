@@ -8,7 +8,7 @@ import { viteImportGlobPlugin } from 'rolldown/experimental';
 
 export const ROOT = join(import.meta.dirname, '..');
 
-export const LAST_RELEASE = { version: '1.10.0', commit: '2ba318735' };
+export const LAST_RELEASE = { version: '1.11.0', commit: 'da944e19b' };
 
 /**
  * Runs git in the project, and returns its output.

@@ -5,6 +5,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 const LAPTOP = { viewport: { width: 1280, height: 650 }, colorScheme: 'light', serviceWorkers: 'block' };
 /** @type {import('playwright').BrowserContextOptions} */
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
+const STORY_LINK = '#/story?s=sandbox-uneven&r=7&do=crash:worker-2@5000&t=25000&e=7';
 const TIMEOUT_MS = 120_000;
 const SETTLE_MS = 3_000;
 
@@ -33,6 +34,20 @@ async function placeSideBySide(browser, pngs) {
   const images = pngs.map((png) => `<img style="${style}" src="data:image/png;base64,${png.toString('base64')}">`);
   await page.setContent(`<main style="display: inline-flex; gap: 24px">${images.join('')}</main>`);
   return page.locator('main').screenshot({ omitBackground: true });
+}
+
+/**
+ * The first screen of the story that the README links to.
+ * @param {import('playwright').Browser} browser
+ * @param {string} site
+ */
+export async function captureStory(browser, site) {
+  const page = await openPage(browser, site + STORY_LINK, { viewport: { width: 1280, height: 540 } });
+  await page.getByRole('button', { name: 'Watch it', disabled: false }).waitFor();
+  await delay(SETTLE_MS);
+  const screenshot = await page.screenshot();
+  await page.close();
+  return screenshot;
 }
 
 /**

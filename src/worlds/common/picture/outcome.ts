@@ -117,10 +117,19 @@ export const total = <Id extends string>(
   describe: (count: number) => `${count === 0 ? `No ${noun}` : formatCounted(count, noun)} ${verb}`,
 });
 
-/** With the uploads that have not got through, for which a client waits as well. */
-export function listUnfinishedIds(view: WorldView, acceptedIds: readonly number[]): readonly number[] {
+/** Job ids that can be counted without listing them, because a backlog may have many thousands. */
+export type JobIds = Pick<ReadonlySet<number>, 'size' | 'has'>;
+
+/** The uploads that have not got through, for which a client waits as it does for an accepted job. */
+export function listRetriedUploadIds(view: WorldView, acceptedIds: JobIds): readonly number[] {
   const pending = getProcesses(view, 'producer').flatMap(
     ({ data }) => (data as ProducerData | undefined)?.pending ?? [],
   );
-  return [...new Set([...acceptedIds, ...pending.filter(({ tries }) => tries > 1).map(({ item }) => item.id)])];
+  const retriedIds = new Set(pending.filter(({ tries }) => tries > 1).map(({ item }) => item.id));
+  return [...retriedIds].filter((id) => !acceptedIds.has(id));
+}
+
+export function listUnfinishedIds(view: WorldView, acceptedIds: readonly number[]): readonly number[] {
+  const accepted = new Set(acceptedIds);
+  return [...accepted, ...listRetriedUploadIds(view, accepted)];
 }

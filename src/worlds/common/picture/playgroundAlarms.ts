@@ -11,7 +11,7 @@ import type {
   WorldTypes,
 } from '#engine/simulation/kernel/types.ts';
 import type { ProducerData } from '../model/producer.ts';
-import { listUnfinishedIds, type Outcome } from './outcome.ts';
+import { type JobIds, listRetriedUploadIds, type Outcome } from './outcome.ts';
 import type { PlaygroundAlarm, PlaygroundMoment } from './playground.ts';
 
 /* The alarms and case finders that several worlds' playgrounds share. */
@@ -32,15 +32,17 @@ export const aboutOldestJob = (ids: readonly number[]): WhySubject | undefined =
 export function unfinishedJobs<W extends WorldTypes, Id extends string>(
   id: Id,
   limit: number,
-  listOpenIds: (moment: PlaygroundMoment<W>) => readonly number[],
+  getOpenIds: (moment: PlaygroundMoment<W>) => JobIds,
 ): Outcome<W, Id> {
-  const list = (moment: PlaygroundMoment<W>) => listUnfinishedIds(moment.view, listOpenIds(moment));
   return {
     id,
     label: 'Unfinished',
     kind: 'waiting',
     limit,
-    read: (moment) => list(moment).length,
+    read(moment) {
+      const openIds = getOpenIds(moment);
+      return openIds.size + listRetriedUploadIds(moment.view, openIds).length;
+    },
     describe: (count) => `${countedAre(count, 'job')} unfinished`,
     noun: 'unfinished job',
   };

@@ -15,6 +15,7 @@ import {
   type Bucket,
   type Counts,
   counters,
+  countUnfinished,
   getQuietWait,
   type WorkerTime,
   type WorkQueueTotals,
@@ -63,7 +64,7 @@ function getValues(totals: WorkQueueTotals, nowMicros: Micros) {
     count('inQueue', 'In the queue', gauge.ready + gauge.delayed + gauge.inFlight, 'now'),
     count('deadLetters', 'Dead letters', gauge.deadLetters, 'now'),
     metricValue('ageOfOldestMs', 'Age of the oldest job', 'ms', ageOfOldestMs(totals, nowMicros), 'now'),
-    count('open', 'Not finished yet', tracker.counts.submitted + tracker.counts.started + tracker.counts.failed, 'now'),
+    count('open', 'Not finished yet', countUnfinished(tracker), 'now'),
     ...durationStats('timeInSystem', 'Time from submission to result', totals.timeInSystem, STATISTICS, nowMicros),
     duration('quietWaitMs', 'Longest wait of the other tenants', getQuietWait(totals, nowMicros)),
     ...durationStats('waitingTime', 'Waiting time', totals.waiting, STATISTICS, nowMicros),
@@ -116,13 +117,14 @@ function getWorkerTime(busy: WorkerTime | undefined, atMicros: Micros): BusyTime
   };
 }
 
-function ageOfOldestMs(totals: WorkQueueTotals, nowMicros: Micros): number | undefined {
-  let oldest: Micros | undefined;
-  totals.tracker.open.forEach((item) => {
-    if (item.endedMicros === undefined && (oldest === undefined || item.submittedMicros < oldest))
-      oldest = item.submittedMicros;
-  });
-  return oldest === undefined ? undefined : microsToMs(nowMicros - oldest);
+const oldestJobCache = new WeakMap<object, number>();
+
+function ageOfOldestMs({ tracker }: WorkQueueTotals, nowMicros: Micros): number | undefined {
+  const oldestMicros = tracker.open.min(
+    ({ endedMicros, submittedMicros }) => (endedMicros === undefined ? submittedMicros : Number.POSITIVE_INFINITY),
+    oldestJobCache,
+  );
+  return Number.isFinite(oldestMicros) ? microsToMs(nowMicros - oldestMicros) : undefined;
 }
 
 const P50_LABEL = 'p50';

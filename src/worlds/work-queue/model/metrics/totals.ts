@@ -247,13 +247,20 @@ function updateTimes(totals: WorkQueueTotals, entry: AnyEntry): WorkQueueTotals 
   }
 }
 
+export const countUnfinished = ({ counts }: WorkTracker): number => counts.submitted + counts.started + counts.failed;
+
+/** One cache for each set of bulk jobs, because the measure depends on that set. */
+const quietWaitCaches = new WeakMap<object, WeakMap<object, number>>();
+
 /** The longest wait of a job that is not part of a bulk import, including jobs that are still waiting. */
 export function getQuietWait({ quiet, tracker }: WorkQueueTotals, nowMicros: Micros): Micros {
-  let longest = quiet.longestMicros;
-  for (const [id, { firstStartMicros, endedMicros, submittedMicros }] of tracker.open)
-    if ((firstStartMicros ?? endedMicros) === undefined && !quiet.bulk.has(id))
-      longest = Math.max(longest, nowMicros - submittedMicros);
-  return longest;
+  const cache = quietWaitCaches.get(quiet.bulk) ?? new WeakMap();
+  quietWaitCaches.set(quiet.bulk, cache);
+  const oldestMicros = tracker.open.min(({ itemId, firstStartMicros, endedMicros, submittedMicros }) => {
+    const isWaiting = (firstStartMicros ?? endedMicros) === undefined;
+    return isWaiting && !quiet.bulk.has(itemId) ? submittedMicros : Number.POSITIVE_INFINITY;
+  }, cache);
+  return Math.max(quiet.longestMicros, nowMicros - oldestMicros);
 }
 
 function interruptAttempt(totals: WorkQueueTotals, address: Address, atMicros: Micros): WorkQueueTotals {

@@ -163,12 +163,12 @@ function step(tracker: WorkTracker, entry: TrackedEntry, view: WorldView<WorkQue
     case 'diskSynced':
       // If a queue is paused, its disk can delete a job long before the queue can report it.
       if (entry.address !== BROKER && entry.address !== DEAD_LETTER_QUEUE) return tracker;
-      if (view.process(entry.address)?.status === 'paused') return findLost(tracker, getOpenIds(tracker), entry, view);
+      if (view.process(entry.address)?.status === 'paused') return findAllLost(tracker, entry, view);
       return tracker.thrownAway.length > 0 ? findLostDeadLetters(tracker, entry, view) : tracker;
     case 'crashed':
     case 'left':
     case 'diskWiped':
-      return findLost(tracker, getOpenIds(tracker), entry, view);
+      return findAllLost(tracker, entry, view);
     case 'messageDropped': {
       const carried = getCarriedIds(entry.data.message);
       return carried.length === 0 ? tracker : findLost(tracker, carried, entry, view);
@@ -186,9 +186,16 @@ function findLostDeadLetters(tracker: WorkTracker, entry: TrackedEntry, view: Wo
   return { ...after, thrownAway };
 }
 
-/** Sorted, because the map's iteration order is unspecified. */
-function getOpenIds(tracker: WorkTracker): readonly number[] {
-  return [...tracker.open.keys()].sort((a, b) => a - b);
+/** Checks every open job. A backlog may have many thousands, but few that nobody holds. */
+function findAllLost(tracker: WorkTracker, entry: LossCause, view: WorldView<WorkQueue>): WorkTracker {
+  const isHeld = createHeldCheck(view, tracker.open.size);
+  const unheldIds: number[] = [];
+  tracker.open.forEach((_, itemId) => {
+    if (!isHeld(itemId)) unheldIds.push(itemId);
+  });
+  // The map's iteration order is unspecified.
+  unheldIds.sort((a, b) => a - b);
+  return findLost(tracker, unheldIds, entry, view);
 }
 
 function updateCounts(tracker: WorkTracker, from: WorkStatus | undefined, to: WorkStatus): WorkTracker['counts'] {

@@ -169,3 +169,17 @@ describe('the charts', () => {
     expect(Math.abs(area - spent) / spent).toBeLessThan(0.1);
   });
 });
+
+it('the oldest job’s age and the longest wait match the trace while a backlog grows', () => {
+  const run = new WorkQueueRun({ workers: 1, arrivals: 'poisson', arrivalRatePerSecond: 8, processingMs: 900 }, [], 5);
+  for (let nowMs = 5_000; nowMs <= 40_000; nowMs += 5_000) {
+    run.runUntil(nowMs);
+    const findMs = (kind: 'workStarted' | 'effectApplied', itemId: unknown) =>
+      run.facts(kind).find((fact) => fact.itemId === itemId)?.atMs;
+    const jobs = run.facts('itemEnqueued');
+    const oldest = jobs.find(({ itemId }) => findMs('effectApplied', itemId) === undefined)!;
+    const waits = jobs.map(({ itemId, atMs }) => (findMs('workStarted', itemId) ?? nowMs) - atMs);
+    expect(run.metric('ageOfOldestMs')).toBeCloseTo(nowMs - oldest.atMs);
+    expect(run.metric('quietWaitMs')).toBeCloseTo(Math.max(...waits));
+  }
+});

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import process from 'node:process';
 import { chromium } from 'playwright';
 import { findBrowser } from '../scripts/browser.mjs';
-import { DESKTOP, FIRST_RENDER_MARK, markFirstRender, servePage } from './pages.mjs';
+import { buildSide, DESKTOP, FIRST_RENDER_MARK, markFirstRender } from './pages.mjs';
 import { median, ROOT, withCommit } from './sides.mjs';
 import { openTab } from './tab.mjs';
 
@@ -55,25 +55,6 @@ async function openProgram(browser, url, program) {
   await tab.go(`${url}#/build/${program}`);
   const pictureMs = await tab.until((mark) => performance.getEntriesByName(mark)[0]?.startTime, FIRST_RENDER_MARK);
   return { tab, pictureMs };
-}
-
-/**
- * Builds a tree's page and its packaged command.
- * @param {string} tree
- * @param {string} folder
- */
-async function buildSide(tree, folder) {
-  const page = await servePage(tree, join(folder, 'dist'));
-  const options = [
-    '--config',
-    'scripts/packaging/terminal.config.ts',
-    '--outDir',
-    join(folder, 'terminal'),
-    '--emptyOutDir',
-  ];
-  execFileSync(process.execPath, ['node_modules/vite/bin/vite.js', 'build', ...options], { cwd: tree });
-  copyFileSync(join(tree, 'package.json'), join(folder, 'package.json'));
-  return { ...page, folder };
 }
 
 /**

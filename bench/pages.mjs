@@ -1,5 +1,7 @@
 // Helpers for serving a built page and profiling its main thread in Chromium.
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { copyFileSync } from 'node:fs';
+import { join } from 'node:path';
 import process from 'node:process';
 import { preview } from 'vite';
 import { openTab, sleep } from './tab.mjs';
@@ -34,6 +36,25 @@ export async function servePage(root, outDir) {
   const address = server.httpServer.address();
   const port = typeof address === 'object' ? address?.port : '';
   return { url: `http://127.0.0.1:${port}/`, close: () => server.close() };
+}
+
+/**
+ * Builds a tree's page and its packaged command.
+ * @param {string} tree
+ * @param {string} folder
+ */
+export async function buildSide(tree, folder) {
+  const page = await servePage(tree, join(folder, 'dist'));
+  const options = [
+    '--config',
+    'scripts/packaging/terminal.config.ts',
+    '--outDir',
+    join(folder, 'terminal'),
+    '--emptyOutDir',
+  ];
+  execFileSync(process.execPath, ['node_modules/vite/bin/vite.js', 'build', ...options], { cwd: tree });
+  copyFileSync(join(tree, 'package.json'), join(folder, 'package.json'));
+  return { ...page, folder };
 }
 
 export const FRAME_CATEGORIES = ['devtools.timeline', 'disabled-by-default-devtools.timeline'];

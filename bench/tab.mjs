@@ -4,6 +4,7 @@
 /** @typedef {{ width: number, height: number, isPhone?: boolean, pixelRatio?: number }} Device */
 
 const POLL_TIMEOUT_MS = 60_000;
+const KEY_CODES = { Escape: 27, Space: 32, Home: 36, ArrowRight: 39 };
 
 /** @param {number} ms */
 export const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
@@ -74,10 +75,15 @@ export async function openTab(browser, { width, height, isPhone = false, pixelRa
       await send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [point] });
       await send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
     },
-    /** @param {'Space' | 'Escape'} code */
+    /** @param {keyof typeof KEY_CODES} code */
     async press(code) {
-      const key = code === 'Space' ? { key: ' ', windowsVirtualKeyCode: 32 } : { key: code, windowsVirtualKeyCode: 27 };
+      const key = { key: code === 'Space' ? ' ' : code, windowsVirtualKeyCode: KEY_CODES[code] };
       for (const type of ['keyDown', 'keyUp']) await send('Input.dispatchKeyEvent', { type, code, ...key });
+    },
+    /** @param {string} key one character */
+    async type(key) {
+      await send('Input.dispatchKeyEvent', { type: 'keyDown', key, text: key });
+      await send('Input.dispatchKeyEvent', { type: 'keyUp', key });
     },
     async close() {
       await session.send('Target.disposeBrowserContext', { browserContextId });

@@ -7,6 +7,7 @@
 // An action, a frame and the memory as a playground grows older: npm run bench -- playground
 // CPU time and peak memory of importing a large log: npm run bench -- logs
 // The wait for a program's picture and grades compared with a commit: npm run bench -- grading HEAD~1
+// Stories, their editor, the tours' sliders and the list of scenarios: npm run bench -- stories
 // The live server's resource use: npm run bench -- room
 import process from 'node:process';
 import { benchAgainst } from '../bench/against.mjs';
@@ -17,6 +18,7 @@ import { benchLogs } from '../bench/logs.mjs';
 import { benchPage } from '../bench/page.mjs';
 import { benchPhone } from '../bench/phone.mjs';
 import { benchRatios } from '../bench/ratios.mjs';
+import { benchStories } from '../bench/stories.mjs';
 import { bundleAndRun } from './bundle.mjs';
 import { refuseSwallowedOptions } from './npmScript.mjs';
 
@@ -29,6 +31,7 @@ else if (mode === 'ratios') await benchRatios();
 else if (mode === 'playground') await bundleAndRun('bench/playground.ts');
 else if (mode === 'logs') process.exitCode = await benchLogs(rest);
 else if (mode === 'grading') await benchGrading(rest);
+else if (mode === 'stories') await benchStories();
 else if (mode === 'room') await bundleAndRun('bench/room.ts');
 else if (mode === 'parts') {
   await bundleAndRun('bench/main.ts');

@@ -1,0 +1,249 @@
+// Times stories, their editor, the tours' sliders and the list of scenarios: npm run bench -- stories
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import process from 'node:process';
+import { chromium } from 'playwright';
+import { findBrowser } from '../scripts/browser.mjs';
+import { buildSide, DESKTOP, SLOWDOWN } from './pages.mjs';
+import { median, ROOT } from './sides.mjs';
+import { openTab, sleep } from './tab.mjs';
+
+/**
+ * @typedef {import('./taps.mjs').Tab} Tab
+ * @typedef {(hash: string, use: (tab: Tab) => Promise<void>) => Promise<void>} Visit opens a page with an empty cache
+ * @typedef {(label: string, ms: number) => void} Report
+ */
+
+/**
+ * A playground's run in which three processes take turns to be killed and restarted.
+ * @param {{ keys: string, role: string, seconds: number, actions: number }} run
+ */
+function toQuery({ keys, role, seconds, actions }) {
+  const endMs = seconds * 1_000;
+  const script = Array.from({ length: actions }, (_, index) => {
+    const atMs = Math.round((endMs * (index + 1)) / (actions + 1));
+    return `${index % 2 === 0 ? 'crash' : 'restart'}:${role}-${1 + (Math.floor(index / 2) % 3)}@${atMs}`;
+  });
+  return `${keys}&until=${endMs}&do=${script.join(',')}&t=${endMs}&e=7`;
+}
+
+const SHORT_RUN = toQuery({ keys: 's=sandbox-overload&r=7', role: 'worker', seconds: 30, actions: 1 });
+const LONG_RUNS = {
+  // Raft's playground runs at a twentieth of real time.
+  Raft: toQuery({ keys: 's=sandbox-raft&r=7&set=operationIntervalMs:50', role: 'server', seconds: 90, actions: 500 }),
+  queue: toQuery({
+    keys: 's=sandbox-retries&r=7&set=arrivalRatePerSecond:6',
+    role: 'worker',
+    seconds: 1_800,
+    actions: 500,
+  }),
+  balancer: toQuery({
+    keys: 's=sandbox-overload&r=7&set=arrivalRatePerSecond:8',
+    role: 'worker',
+    seconds: 1_800,
+    actions: 500,
+  }),
+};
+const RUNS = [
+  ['30 s, 1 action', SHORT_RUN],
+  ...Object.entries(LONG_RUNS).map(([name, query]) => [`${name}, 30 min, 500 actions`, query]),
+];
+
+const TURNS = {
+  queues: 'choose-timeout',
+  'load-balancing': 'choose-limit',
+  'leader-election': 'choose-lease',
+  raft: 'choose-timeout',
+  streams: 'choose-batch',
+  'shared-state': 'choose-timeout',
+};
+
+const MILESTONES = {
+  picture: '[data-address]:not([aria-busy="true"] *)',
+  summary: '[data-story="summary"] [aria-live] > h2',
+  list: '#scenarios-outages a',
+};
+const TYPED = 'leader lost a job';
+const KEY_GAP_MS = 100;
+const STACK_TRACE = 'at shop.Orders.save(Orders.java:42) '.repeat(600);
+
+/**
+ * Runs in the page: measures the time to each milestone, and from each key press, until the end of the next frame.
+ * @param {typeof MILESTONES} milestones
+ */
+function instrument(milestones) {
+  const measure = (/** @type {string} */ name, start = 0) =>
+    requestAnimationFrame(() => {
+      const { port1, port2 } = new MessageChannel();
+      port1.onmessage = () => performance.measure(name, { start });
+      port2.postMessage(null);
+    });
+  addEventListener('keydown', ({ timeStamp }) => measure('key', timeStamp), true);
+  for (const [name, selector] of Object.entries(milestones)) {
+    const observer = new MutationObserver(() => {
+      if (document.querySelector(selector) === null) return;
+      observer.disconnect();
+      measure(name);
+    });
+    observer.observe(document, { subtree: true, childList: true, attributeFilter: ['aria-busy'] });
+  }
+}
+
+/** @param {Tab} tab @param {string} name waits for this measure, and clears it */
+const takeMs = (tab, name) =>
+  tab.until((name) => {
+    const ms = performance.getEntriesByName(name)[0]?.duration;
+    performance.clearMeasures(name);
+    return ms;
+  }, name);
+
+/** @param {Tab} tab @param {string} selector */
+const focus = (tab, selector) =>
+  tab.until((selector) => {
+    /** @type {HTMLElement | null} */ (document.querySelector(selector))?.focus();
+    return document.activeElement?.matches(selector);
+  }, selector);
+
+/** @param {Tab} tab @param {string} label waits for an enabled button that starts with this */
+const click = (tab, label) =>
+  tab.until((label) => {
+    const button = [...document.querySelectorAll('button')].find(
+      (one) => !one.disabled && one.textContent.startsWith(label),
+    );
+    button?.click();
+    return button !== undefined;
+  }, label);
+
+/** @param {Tab} tab @param {string} label @param {Report} report */
+async function timeTyping(tab, label, report) {
+  const times = [];
+  for (const key of TYPED) {
+    await tab.type(key);
+    await sleep(KEY_GAP_MS);
+    times.push(await takeMs(tab, 'key'));
+  }
+  report(`${label}: median key`, median(times));
+  report(`${label}: slowest key`, Math.max(...times));
+}
+
+/** Adds steps up to the limit, and fills each but for the room that `TYPED` needs. @param {Tab} tab */
+async function fillSteps(tab) {
+  const isFull = () => ({ value: /At most \d+ steps/.test(document.body.textContent) });
+  while (!(await tab.until(isFull)).value) {
+    await click(tab, 'Add a step');
+    await focus(tab, 'li textarea:placeholder-shown');
+    await tab.send('Input.insertText', { text: 'New.' });
+  }
+  const fields = await tab.until(() =>
+    [...document.querySelectorAll('textarea')]
+      .filter((field) => field.closest('li'))
+      .map(({ id, maxLength, value }) => ({ id, room: maxLength - value.length })),
+  );
+  for (const { id, room } of fields) {
+    // Varied words, because repeated ones would compress into a short link.
+    const words = Array.from({ length: room }, (_, index) => ((index + room) ** 3 % 999_983).toString(36));
+    await focus(tab, `[id="${id}"]`);
+    await tab.send('Input.insertText', { text: words.join(' ').slice(0, room - TYPED.length) });
+  }
+}
+
+/** @param {Visit} visit @param {Report} report */
+async function timeStories(visit, report) {
+  for (const [name, query] of RUNS) {
+    await visit(`#/story?${query}`, async (tab) => {
+      report(`story (${name}): first picture`, await takeMs(tab, 'picture'));
+      report(`story (${name}): summary`, await takeMs(tab, 'summary'));
+      if (query !== SHORT_RUN && query !== LONG_RUNS.Raft) return;
+      await click(tab, 'Edit');
+      await focus(tab, 'li textarea');
+      if (query !== SHORT_RUN) await fillSteps(tab);
+      await focus(tab, `[data-story]:has(${MILESTONES.picture}) li:last-child textarea`);
+      await timeTyping(
+        tab,
+        `editor (${query === SHORT_RUN ? 'drafted steps' : '20 full steps, long Raft run'})`,
+        report,
+      );
+    });
+  }
+}
+
+/** Moves each tour's slider through all its values. @param {Visit} visit @param {Report} report */
+async function timeSliders(visit, report) {
+  /** @type {number[]} */
+  const times = [];
+  for (const [tour, beat] of Object.entries(TURNS)) {
+    await visit(`#/tour/${tour}?beat=${beat}`, async (tab) => {
+      await takeMs(tab, 'picture');
+      await focus(tab, 'input[type="range"]');
+      const lastIndex = Number(await tab.until(() => document.activeElement?.getAttribute('max')));
+      for (let index = 0; index <= lastIndex; index++) {
+        await tab.press(index === 0 ? 'Home' : 'ArrowRight');
+        await sleep(KEY_GAP_MS);
+        times.push(await takeMs(tab, 'key'));
+      }
+    });
+  }
+  report('slider (all tours): median value', median(times));
+  report('slider (all tours): slowest value', Math.max(...times));
+}
+
+/** The list's search field leads to Troubleshoot, which searches on each key. @param {Visit} visit @param {Report} report */
+async function timeList(visit, report) {
+  await visit('#/scenarios', async (tab) => report('list of all scenarios', await takeMs(tab, 'list')));
+  for (const [name, pasted] of Object.entries({ 'a few words': '', 'after a 20 kB stack trace': STACK_TRACE })) {
+    await visit('#/failures', async (tab) => {
+      await focus(tab, 'main input[type="search"]');
+      await tab.send('Input.insertText', { text: pasted });
+      await timeTyping(tab, `search (${name})`, report);
+    });
+  }
+}
+
+/** @param {string} folder has the packaged command */
+function printCommands(folder) {
+  console.log('\n| Elapsed ms | `tell` | `link --story` |\n|---|--:|--:|');
+  for (const [name, query] of RUNS) {
+    const times = [['tell'], ['link', '--story']].map((command) => {
+      const startMs = performance.now();
+      const args = ['terminal/lockstep.mjs', ...command, `#/play?${query}`];
+      execFileSync(process.execPath, args, { cwd: folder, stdio: ['ignore', 'ignore', 'pipe'] });
+      return (performance.now() - startMs).toFixed(0);
+    });
+    console.log(`| ${name} | ${times.join(' | ')} |`);
+  }
+}
+
+export async function benchStories() {
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
+  const { url, close } = await buildSide(ROOT, folder);
+  const browser = await chromium.launch(findBrowser());
+  try {
+    /** @type {Map<string, string[]>} */
+    const rows = new Map();
+    /** @type {Report} */
+    const report = (label, ms) => void rows.set(label, [...(rows.get(label) ?? []), ms.toFixed(0)]);
+    for (const slowdown of [1, SLOWDOWN]) {
+      /** @type {Visit} */
+      const visit = async (hash, use) => {
+        const tab = await openTab(browser, DESKTOP);
+        await tab.slowDown(slowdown);
+        await tab.send('Page.addScriptToEvaluateOnNewDocument', {
+          source: `(${instrument})(${JSON.stringify(MILESTONES)})`,
+        });
+        await tab.go(url + hash);
+        await use(tab).finally(tab.close);
+      };
+      for (const time of [timeStories, timeSliders, timeList]) await time(visit, report);
+    }
+    console.log(`| Elapsed ms | Normal | Main thread ${SLOWDOWN}× slower |\n|---|--:|--:|`);
+    for (const [label, times] of rows) console.log(`| ${label} | ${times.join(' | ')} |`);
+    console.log('\nChromium throttles only the main thread, and not the worker that drafts a summary.');
+    printCommands(folder);
+  } finally {
+    await browser.close();
+    await close();
+    rmSync(folder, { recursive: true, force: true });
+  }
+}

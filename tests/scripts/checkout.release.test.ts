@@ -14,7 +14,7 @@ test('an option that npm has kept is refused, and the suggested command takes it
     ['sim', 'run naive --fail-on-broken', 1],
     ['sim', 'run naive --seed=7', 0],
     ['sim', 'live --port 0', 2],
-    ['exercise', 'list --runs 1', 0],
+    ['sim', 'exercise list --runs 1', 0],
     ['start', '--port 65536', 2],
     ['watch', '. --port 65536', 2],
   ] as const) {

@@ -46,7 +46,7 @@ const withCheckedSources = (project: TempProject) =>
     .write('tsconfig.json', '{ "files": ["answer.ts"] }')
     .write('biome.json', '{ "files": { "includes": ["answer.ts"] }, "formatter": { "enabled": false } }')
     .write('knip.json', '{ "entry": ["answer.ts"], "project": ["src/**"], "include": ["files"], "vitest": false }')
-    .write('answer.ts', "export { answer } from './src/utils/answer.js';\n")
+    .write('answer.ts', "export { answer } from './src/common/utils/answer.js';\n")
     .write('src/common/utils/answer.ts', 'export const answer = 42;\n');
 
 /** Runs a script that must succeed, and returns its output. */
@@ -236,7 +236,7 @@ const SMOKE_TESTS: { readonly [script: string]: () => Promise<void> } = {
   async probe() {
     const project = new TempProject('src');
     expect(await run(project, 'probe', ['playground', '1', '1'])).toMatch(
-      /"status":".+"answer":\["You .+"Why\b.*i steps: 0 of 1/s,
+      /"status":".+"answer":\["[^"]+","Why\b.*i steps: 0 of 1/s,
     );
     expect(await project.npm(['run', 'probe'])).toMatchObject({ status: 2 });
   },

@@ -8,7 +8,7 @@ const ELEMENT_KEY = 'element-6066-11e4-a52e-4f735466cecf';
 const POLL_INTERVAL_MS = 100;
 
 /** WebDriver's codes for keys that have no character. */
-export const Key = { control: '\uE009' } as const;
+export const Key = { control: '\uE009', pageDown: '\uE00F' } as const;
 
 type ElementReference = { readonly [ELEMENT_KEY]: string };
 export type Point = { readonly x: number; readonly y: number };

@@ -5,7 +5,9 @@ import { BufferSource, EncodedPacketSink, Input, MP4 } from 'mediabunny';
 import sirv from 'sirv';
 import { afterEach, beforeEach, describe, expect, inject, onTestFinished, test } from 'vitest';
 import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { draftStory } from '#runs/stories/draftStory.ts';
 import { catalogue } from '#worlds/registry/library.ts';
+import { requestLink } from '../../runs/stories/support.ts';
 import { ENGINES, launch } from '../../support/engines.ts';
 import { EXITS, expectKillToSurvive } from '../../support/leaveAfterKill.ts';
 import { Key, type Point, type WebDriverSession, waitUntil } from '../../support/webDriver.ts';
@@ -167,6 +169,28 @@ describe.each(ENGINES.map((engine) => [engine.name, engine] as const))('%s', (_,
     await waitUntil('the cuts in the link', async () => (await getActions(page)).length > 1);
     const cuts = [2, 3, 4, 5].map((other) => `cut:server-1:server-${other}`);
     expect((await getActions(page)).toSorted()).toEqual(['crash:server-3', ...cuts]);
+  });
+
+  test('a user kills the leader and shares its story, which plays with the same facts as in Node', async () => {
+    await open('play?s=sandbox-raft&t=850');
+    await page.click('button', /^Kill the leader/);
+    await page.waitFor('[data-address]', /crashed/);
+    await page.click('button', /^Share/);
+    await page.waitFor('dialog a', /^Open the story/);
+    await page.goto(await page.evaluate(() => document.querySelector<HTMLInputElement>('dialog [readonly]')!.value));
+    await page.waitFor('[data-story="summary"] button', /^Watch it/);
+    const story = draftStory(requestLink(await page.evaluate(() => location.hash)));
+    const getTexts = (selector: string) =>
+      page.evaluate((query) => [...document.querySelectorAll(query)].map(({ textContent }) => textContent), selector);
+    expect(await getTexts('[data-story] h2')).toEqual([story.headline]);
+
+    await page.click('button', /^Watch it/);
+    await page.waitFor('[data-story="steps"] [data-address]', /crashed/);
+    await waitUntil('the comparison', async () => {
+      await page.type('body', Key.pageDown);
+      return (await getTexts('[data-story="comparison"]')).length > 0;
+    });
+    expect(await getTexts('[data-bar] b')).toEqual(story.comparison.bars.map(({ figure }) => figure));
   });
 
   test('a user steps to an election, opens a vote request and drops it', async () => {

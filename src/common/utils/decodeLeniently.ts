@@ -1,6 +1,8 @@
 import { getBOMEncoding, legacyHookDecode, TextDecoder } from '@exodus/bytes/encoding-browser.js';
 
-const LINE_FEED = 0x0a;
+/** The end of a line without the zero bytes of UTF-16. It's too long to be Chinese text by chance. */
+const EIGHT_BIT_LINE = /[ -~]{2}\r\n(?!\0)|[ -~]{10}(?:\n(?!\0)|$)/;
+const LAST_LATIN_LETTER = '\u024f';
 const CHUNK_LENGTH = 8_192;
 
 /**
@@ -11,7 +13,8 @@ export function decodeLeniently(bytes: Uint8Array): string {
   const marked = getBOMEncoding(bytes);
   const encoding = marked ?? guessUnmarkedEncoding(bytes);
   if (encoding === 'utf-8') return removeNuls(decodeUtf8OrAnsi(bytes));
-  if (hasAppendedBytes(bytes, encoding)) return removeNuls(decodeUtf8OrAnsi(bytes.subarray(marked === null ? 0 : 2)));
+  const hasAppendedLines = EIGHT_BIT_LINE.test(new TextDecoder('windows-1252').decode(bytes));
+  if (hasAppendedLines) return removeNuls(decodeUtf8OrAnsi(bytes.subarray(marked === null ? 0 : 2)));
   return removeNuls(legacyHookDecode(bytes, encoding));
 }
 
@@ -19,12 +22,6 @@ export function decodeLeniently(bytes: Uint8Array): string {
 function guessUnmarkedEncoding([first, second]: Uint8Array): string {
   if (first !== 0 && second === 0) return 'utf-16le';
   return first === 0 && second !== 0 ? 'utf-16be' : 'utf-8';
-}
-
-/** Whether a program has appended 8-bit lines to a UTF-16 file: they end it, or have shifted its end by a byte. */
-function hasAppendedBytes(bytes: Uint8Array, encoding: string): boolean {
-  if (bytes.at(-1) === LINE_FEED) return bytes.at(-2) !== 0;
-  return encoding === 'utf-16le' && bytes.at(-1) === 0 && bytes.length % 2 === 1;
 }
 
 function decodeUtf8OrAnsi(bytes: Uint8Array): string {
@@ -36,10 +33,13 @@ function decodeUtf8OrAnsi(bytes: Uint8Array): string {
   }
 }
 
-/** Tells Windows-1252 from UTF-8 with a stray byte or a character cut off. */
+/** Tells Windows-1252 from UTF-8 with a stray or cut byte. Its bytes can be valid by chance, but rarely as a Latin letter. */
 function isMostlyInvalid(utf8: string): boolean {
   let balance = 0;
-  for (const [character] of utf8.matchAll(/\P{ASCII}/gu)) balance += character === '\ufffd' ? 1 : -1;
+  for (const [character] of utf8.matchAll(/\P{ASCII}/gu)) {
+    if (character === '\ufffd') balance += 2;
+    else balance -= character <= LAST_LATIN_LETTER ? 2 : 1;
+  }
   return balance > 0;
 }
 

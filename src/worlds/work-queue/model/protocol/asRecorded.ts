@@ -8,7 +8,7 @@ import { getRetryStrategy } from './retries/index.ts';
 import type { AfterFailure } from './retryStrategy.ts';
 
 /*
- * How a worker treats a job of an imported log (`worlds/common/recordedJobs.ts`). While `asRecorded` is on, each attempt is replayed from
+ * How a worker treats a job of an imported log (`worlds/common/model/recordedJobs.ts`). While `asRecorded` is on, each attempt is replayed from
  * the log. After that, the parameters decide what follows a failure, but the job keeps its recorded duration.
  */
 

@@ -14,7 +14,7 @@ import { createParticipantClient } from '#page/features/live/participantClient.t
 import { ParticipantClientContext, WaitingScreen } from '#page/features/live/participantComponents.tsx';
 import { restorePosition } from '#page/features/live/presenterPosition.ts';
 import { isStandaloneTab } from '#page/features/live/standaloneTab.ts';
-import { getRecordedPolls, getRecordedRuns, listRecords } from '#page/features/live/workshopRecord.ts';
+import { createRecord, getRecordedPolls, getRecordedRuns, listRecords } from '#page/features/live/workshopRecord.ts';
 import { getLessonClock } from '#page/features/presenter/projectorStore.ts';
 import { useCodeWidth } from '#page/features/programs/codeWidth.ts';
 import { openProgramDraft, openProjectorDraft } from '#page/features/programs/draft.ts';
@@ -39,7 +39,6 @@ import { readHeldCode } from '#page/state/heldCode.ts';
 import { getSavedViewMs } from '#page/state/historyEntries.ts';
 import { getLessonPosition, useIsParticipantRun, useStepState } from '#page/state/lessonPosition.ts';
 import { hasWorkshopWork } from '#page/state/migrations/outsideWork.ts';
-import { readReleasedSessionLog } from '#page/state/migrations/room.ts';
 import { readOwnTests } from '#page/state/ownTests.ts';
 import { readOpenLevel, readPassedLevels, readRevealedLevels } from '#page/state/programProgress.ts';
 import { isFromLink, readLessons } from '#page/state/savedLessons.ts';
@@ -153,9 +152,9 @@ function expectToRejoinWithSecret(text: string): Promise<void> {
 function expectPlayedRuns(text: string): void {
   const { workshop, played, polls = [], bets } = JSON.parse(text);
   const runs = played.map((run: { ask: string }) => ({ ...run, bets: bets[run.ask] ?? [] }));
-  expect(readReleasedSessionLog(workshop).runs).toMatchObject(runs);
+  expect(createRecord(workshop).runs).toMatchObject(runs);
   const answered = polls.map((poll: { key: string }) => ({ ...poll, counts: bets[poll.key] }));
-  expect(readReleasedSessionLog(workshop).polls).toEqual(answered);
+  expect(getRecordedPolls(createRecord(workshop))).toEqual(answered);
 }
 
 function expectSubmission(text: string): void {

@@ -1,14 +1,12 @@
-import * as v from 'valibot';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import type { Poll, PresenterRun, SessionUpdate } from '#runs/live-protocol/messages.ts';
 import { EMPTY_SUBMISSION, mergeSubmissions, splitIntoBatches } from '#runs/live-protocol/submissions.ts';
-import { readReleasedSessionLog } from '../../state/migrations/room.ts';
 import type { ShownGame, ShownSetting } from '../lessons/tallies.ts';
-import { addPoll, addQuestion, createRunTracker, runSchema } from '../room/recordedRuns.ts';
+import { addPoll, addQuestion, createRunTracker } from '../room/recordedRuns.ts';
 import type { DeviceStorage } from './browserStorage.ts';
 import { applyBettingStatus, type BettingStatus } from './closedBets.ts';
 import { getServerId, type LiveConnection, postUntilAnswered } from './connection.ts';
-import { EMPTY_RECORD, getRecordKey, readRecord, type WorkshopRecord } from './workshopRecord.ts';
+import { createRecord, getRecordKey, readRecord, type WorkshopRecord } from './workshopRecord.ts';
 
 export type Recorder = {
   readonly read: () => WorkshopRecord;
@@ -44,7 +42,7 @@ export function createRecorder({ workshop, storage, post, onWrite }: RecorderOpt
   // Set a record aside that this release can't read, instead of overwriting it.
   if (readRecord(workshop, storage) === undefined && storage.read(key) !== undefined)
     storage.write(`${key}.unreadable`, storage.read(key));
-  const initial = { ...EMPTY_RECORD, runs: v.parse(v.array(runSchema), readReleasedSessionLog(workshop).runs) };
+  const initial = createRecord(workshop);
   const read = () => readRecord(workshop, storage) ?? initial;
   const trackRun = createRunTracker();
   let serverId: string | undefined;

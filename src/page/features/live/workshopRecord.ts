@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { pollSchema, submissionsSchema } from '#runs/live-protocol/messages.ts';
-import { migrateWorkshopRecord } from '../../state/migrations/room.ts';
+import { migrateWorkshopRecord, readReleasedSessionLog } from '../../state/migrations/room.ts';
 import {
   type AnsweredPoll,
   listAnsweredPolls,
@@ -65,6 +65,12 @@ export const EMPTY_RECORD: WorkshopRecord = {
   areActionsAllowed: false,
   shownSentences: [],
 };
+
+/** For a session that has no stored record. */
+export function createRecord(workshop: string): WorkshopRecord {
+  const migrated = v.safeParse(recordSchema, { ...EMPTY_RECORD, ...readReleasedSessionLog(workshop) });
+  return migrated.success ? migrated.output : EMPTY_RECORD;
+}
 
 const KEY_PREFIX = 'lockstep.record.';
 export const getRecordKey = (workshop: string): string => `${KEY_PREFIX}${workshop}`;

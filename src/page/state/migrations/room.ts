@@ -28,19 +28,22 @@ type StoredLog = {
   readonly bets: { readonly [ask: string]: readonly number[] };
 };
 
-type SessionLog = { readonly runs: readonly object[]; readonly polls: readonly object[] };
-
 const LOG_KEY = 'lockstep.played';
 
-/** The runs and polls of a live session, as releases up to 1.10.0 stored them in the browser or its tab. */
-export function readReleasedSessionLog(workshop: string): SessionLog {
+/** The log has only counts, so its voters get numbers as ids. */
+const toAnswers = (counts: readonly number[] = []) =>
+  Object.fromEntries(counts.flatMap((count, answer) => Array<number>(count).fill(answer)).entries());
+
+/** The fields of a live session's record, from the log that releases up to 1.10.0 stored in the browser or its tab. */
+export function readReleasedSessionLog(workshop: string): object {
   const isOwnLog = (value: unknown): value is StoredLog => isObject(value) && value.workshop === workshop;
   const log =
     readStored(LOG_KEY, isOwnLog) ?? readStored(`${LOG_KEY}.${workshop}`, isOwnLog) ?? readTabValue(LOG_KEY, isOwnLog);
-  if (log === undefined) return { runs: [], polls: [] };
+  if (log === undefined) return {};
   const { played, polls = [], bets } = log;
   return {
     runs: played.map((run) => ({ ...run, bets: bets[run.ask] ?? [] })),
-    polls: polls.map((poll) => ({ ...poll, counts: bets[poll.key] ?? [] })),
+    polls,
+    closedBets: polls.map(({ key }) => ({ ask: key, answers: toAnswers(bets[key]), isFinal: false })),
   };
 }

@@ -3,7 +3,7 @@
 
 /** @typedef {{ width: number, height: number, isPhone?: boolean, pixelRatio?: number }} Device */
 
-const POLL_TIMEOUT_MS = 60_000;
+const POLL_TIMEOUT_MS = 180_000;
 const KEY_CODES = { Escape: 27, Space: 32, Home: 36, ArrowRight: 39 };
 
 /** @param {number} ms */

@@ -38,6 +38,8 @@ type Released = {
   }[];
   /** By path: the first line of a file that `build worker` wrote, by which it knows that it may replace the file. */
   readonly generatedFiles: { readonly [path: string]: string };
+  /** Since 1.12.0: links to Raft runs that a learner has added faults to, and those faults' places in the script. */
+  readonly ownFaultLinks?: { readonly [link: string]: readonly number[] };
 };
 
 const releases = readPins<Released>('programs');
@@ -62,6 +64,13 @@ describe.each(releasedPrograms)('$id of $version', (released) => {
     expect(viewMs?.toString() ?? null).toBe(route.query.get('t'));
     expect(summarizeRun(replayProgram(program, level, scenario))).toEqual(released.replay);
   });
+});
+
+const ownFaultLinks = listDistinctCases(releases, (release) => Object.entries(release.ownFaultLinks ?? {}));
+test.each(ownFaultLinks)('a link of %s still tells the learner’s faults from the level’s', (_, [link, own]) => {
+  const program = findProgram('raft')!;
+  const opened = readProgramLink(getWorld(program.world)!, program, parseRoute(link).query);
+  expect(opened).toMatchObject({ ok: true, value: { own } });
 });
 
 test('the programs pass a strict type check against the declarations that `build` writes', async () => {

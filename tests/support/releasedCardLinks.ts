@@ -45,7 +45,8 @@ function findContent(session: Session, subject: CardSubject) {
       return findNearestEntry(getRaftView(world, frame.view)!, subject);
     case 'election': {
       const start = listElections(session).find(({ id }) => id === subject.id);
-      const { candidate, term, isPreVote, tally } = (start && readElection(session, start, frame.eventCount)) ?? {};
+      const eventCount = Math.max(frame.eventCount, subject.shownEvent ?? 0);
+      const { candidate, term, isPreVote, tally } = (start && readElection(session, start, eventCount)) ?? {};
       return { candidate, term, isPreVote, tally };
     }
     case 'step':

@@ -307,7 +307,7 @@ describe('navigation', () => {
   // The player's routes have their own tests, and `releasedFailures.slow.test.tsx` opens the failures.
   it.each(
     [...new Set(released)].filter(
-      (address) => !/^#\/(play|learn|lesson|notes|build\/|failures\/|concepts\/)/.test(address),
+      (address) => !/^#\/(play|story|learn|lesson|notes|build\/|failures\/|concepts\/)/.test(address),
     ),
   )('the released address %s opens a page with a heading', async (address) => {
     history.replaceState(null, '', address);

@@ -14,7 +14,9 @@ import { createParticipantClient } from '#page/features/live/participantClient.t
 import { ParticipantClientContext, WaitingScreen } from '#page/features/live/participantComponents.tsx';
 import { restorePosition } from '#page/features/live/presenterPosition.ts';
 import { isStandaloneTab } from '#page/features/live/standaloneTab.ts';
+import { WorkshopPicker } from '#page/features/live/WorkshopPicker.tsx';
 import { createRecord, getRecordedPolls, getRecordedRuns, listRecords } from '#page/features/live/workshopRecord.ts';
+import type { LiveNotes } from '#page/features/presenter/notesContext.ts';
 import { getLessonClock } from '#page/features/presenter/projectorStore.ts';
 import { useCodeWidth } from '#page/features/programs/codeWidth.ts';
 import { openProgramDraft, openProjectorDraft } from '#page/features/programs/draft.ts';
@@ -29,8 +31,10 @@ import { collectWork, importWork } from '#page/features/work/storedWork.ts';
 import { extractWorkFile } from '#page/features/work/workPage.ts';
 import { getAnswerKey } from '#page/state/answerKeys.ts';
 import { readBet } from '#page/state/bets.ts';
+import { readBookmark, type WorkId } from '#page/state/bookmarks.ts';
 import { getLoadedPreset, loadCatalogue } from '#page/state/catalogues.ts';
 import { readChoice } from '#page/state/choices.ts';
+import { readLessonPlace } from '#page/state/customLessonPlace.ts';
 import { isDraft, readSavedRuns } from '#page/state/drafts.ts';
 import { readFileReport } from '#page/state/fileReports.ts';
 import { readFileTabOrigin } from '#page/state/fileTabOrigin.ts';
@@ -40,12 +44,21 @@ import { getSavedViewMs } from '#page/state/historyEntries.ts';
 import { getLessonPosition, useIsParticipantRun, useStepState } from '#page/state/lessonPosition.ts';
 import { hasWorkshopWork } from '#page/state/migrations/outsideWork.ts';
 import { readOwnTests } from '#page/state/ownTests.ts';
+import { hasPlayed } from '#page/state/playedScenarios.ts';
 import { readOpenLevel, readPassedLevels, readRevealedLevels } from '#page/state/programProgress.ts';
 import { isFromLink, readLessons } from '#page/state/savedLessons.ts';
-import { getSolvedDares } from '#page/state/solvedDares.ts';
+import { getStoryDraft, openSavedStory } from '#page/state/savedStories.ts';
+import { getSolvedDares, readChosenDare } from '#page/state/solvedDares.ts';
 import { claimTabId, getTabId } from '#page/state/tabId.ts';
 import { readSavedText } from '#page/state/texts/savedText.ts';
-import { getProgramTextKey, getRuleKey } from '#page/state/texts/textKeys.ts';
+import {
+  getGuessKey,
+  getLessonTextKey,
+  getProgramTextKey,
+  getRuleKey,
+  STORY_PREFIX,
+} from '#page/state/texts/textKeys.ts';
+import { readTourProgress } from '#page/state/tourProgress.ts';
 import { loadUndoHistory } from '#page/state/undoStorage.ts';
 import { useWorkshopPlaces } from '#page/state/workshopProgress.ts';
 import { readThemeChoice } from '#page/ui/theme.ts';
@@ -68,6 +81,8 @@ type Released = {
   readonly undoHistory?: UndoHistory;
   /** By preset: the indexes of its right answers. */
   readonly rightAnswers?: { readonly [preset: string]: readonly number[] };
+  /** Since 1.12.0. By the id in a bet's key: a link with an author's own question. */
+  readonly ownQuestions?: { readonly [id: string]: string };
 };
 
 const challenges = Object.values(
@@ -87,6 +102,30 @@ const PROGRAM_READERS: { readonly [part: string]: (id: string) => unknown } = {
   file: readFileReport,
   tests: (id) => readOwnTests(findProgram(id)!),
 };
+
+function getQuestionScenario(id: string) {
+  const link = releases.at(-1)![1].ownQuestions![id];
+  if (link === undefined) return getLoadedPreset(id)!;
+  const opened = readLink(link, catalogue);
+  if (!opened.ok) throw new Error(opened.problem.sentence);
+  return opened.value.scenario;
+}
+
+function readRule(id: string, part: string | undefined): unknown {
+  const code = getRuleDraft({ id }).read();
+  const { versions } = readSavedText(getRuleKey(id));
+  if (part === undefined) return { ...readSavedRule({ id }), code, before: versions[0]?.code };
+  return part === 'code' ? code : versions;
+}
+
+function readStory(id: string, part: string): unknown {
+  if (part === 'versions') return readSavedText(STORY_PREFIX + id).versions;
+  const text = getStoryDraft(id).read();
+  const { title, by, story, names, stops, question, answers, script } = JSON.parse(text!);
+  const scenario = { title, by, story, names, stops, question, answers, script };
+  expect(openSavedStory(text)).toMatchObject({ ok: true, value: { scenario } });
+  return text;
+}
 
 /** The app's reader for each key `lockstep.<name>` or `lockstep.<name>.<id>` of localStorage. */
 const LOCAL_READERS: { readonly [name: string]: (id: string, part: string) => unknown } = {
@@ -110,17 +149,29 @@ const LOCAL_READERS: { readonly [name: string]: (id: string, part: string) => un
   tours: () => renderHook(useFinishedTours).result.current,
   // An own lesson is never evicted, so it needs no mark.
   lessons: () => readLessons().map((saved) => (isFromLink(saved) ? saved : { ...saved, isKept: true })),
-  bet: (id) => readBet(getLoadedPreset(id)!),
+  lesson: (id, part) =>
+    part === 'versions'
+      ? readSavedText(getLessonTextKey(id)).versions
+      : JSON.stringify(readLessons().find(({ key }) => key === id)?.lesson),
+  lessonOrder: () => {
+    restoreLocalStorage('1.12.0');
+    return readLessons().map(({ key }) => key);
+  },
+  story: readStory,
+  bookmark: (id, part) => readBookmark((part === undefined ? id : `${id}.${part}`) as WorkId),
+  chosenDare: readChosenDare,
+  tourProgress: readTourProgress,
+  playedScenarios: () => catalogue.presets.map(({ preset }) => preset!).filter(hasPlayed),
+  bet: (id) => readBet(getQuestionScenario(id)),
   choice: readChoice,
   stack: () => renderHook(useTechStack).result.current,
   chosen: (id) =>
     renderHook(() => useChallengeSettings(challenges.find(({ lesson }) => lesson === id)!)).result.current,
-  rule: (id) => ({
-    ...readSavedRule({ id }),
-    code: getRuleDraft({ id }).read(),
-    before: readSavedText(getRuleKey(id)).versions[0]?.code,
-  }),
-  guess: (id) => render(<RecalledGuess id={id} />).container.querySelector('blockquote')?.textContent,
+  rule: readRule,
+  guess: (id, part) =>
+    part === 'versions'
+      ? readSavedText(getGuessKey(id)).versions
+      : render(<RecalledGuess id={id} />).container.querySelector('blockquote')?.textContent,
   progress: (id) => renderHook(() => useWorkshopPlaces(workshops)).result.current[id]?.stage,
   place: (id) => renderHook(() => useWorkshopPlaces(workshops)).result.current[id],
   hands: readHandRecord,
@@ -273,6 +324,10 @@ const SESSION_CHECKS: { readonly [key: string]: (text: string, undoHistory?: Und
     );
     expect(page.getByRole('textbox')).toHaveValue(text);
   },
+  'lockstep.planDraft': (text) => {
+    const notes = { getState: () => ({ lessons: [] }) } as unknown as LiveNotes;
+    expect(render(<WorkshopPicker notes={notes} onDone={() => {}} />).getByRole('textbox')).toHaveValue(text);
+  },
   'lockstep.build.client.unsaved': (text) =>
     expect(openProgramDraft(findProgram('client')!).read()).toBe(JSON.parse(text).code),
   'lockstep.build.worker.faults': (text) => expectReloadedRun(text, 'worker', { do: 'restart', target: 'worker-1' }),
@@ -322,8 +377,11 @@ function restoreLocalStorage(version: string): void {
 /** It is stored as a link and loads as a scenario, so it has its own test. */
 const OWN_FAULTS_KEY = 'lockstep.build.worker.faults.free-play';
 
+/** The page reads only its step, so it has its own test. */
+const LESSON_PLACE_KEY = 'lockstep.place.own-my8ji6x8-bjsy21';
+
 const plainEntries = localEntries.filter(
-  (entry) => !isLiveEntry(entry) && !isRetiredAnswer(entry) && entry.key !== OWN_FAULTS_KEY,
+  (entry) => !isLiveEntry(entry) && !isRetiredAnswer(entry) && ![OWN_FAULTS_KEY, LESSON_PLACE_KEY].includes(entry.key),
 );
 test.each(plainEntries)('localStorage of $version: $key loads completely', ({ key, text }) => {
   localStorage.setItem(key, text);
@@ -388,6 +446,11 @@ test('the outage that a learner of 1.7.0 caused in free play is still their own 
   expect(readOwnFaults(worker, worker.freePlay)).toMatchObject({ seed: 1, script: [{ atMs: 649.948, do: 'outage' }] });
 });
 
+test('a user of 1.12.0 continues their own lesson at its third step', () => {
+  restoreLocalStorage('1.12.0');
+  expect(readLessonPlace('my8ji6x8-bjsy21')).toBe('3');
+});
+
 test.each(releases.filter(([, { rightAnswers }]) => rightAnswers))(
   'the right answers of %s keep their positions, because a bet is stored as an index',
   (_, { rightAnswers }) => {
@@ -402,7 +465,7 @@ const WORK_FOLDER = 'tests/released/work';
 describe.each(readdirSync(WORK_FOLDER))('the work file %s', (fileName) => {
   const bytes = readFileSync(`${WORK_FOLDER}/${fileName}`);
   const text = bytes.toString();
-  const { work } = JSON.parse(fileName.endsWith('.html') ? extractWorkFile(text)! : text);
+  const { version, work } = JSON.parse(fileName.endsWith('.html') ? extractWorkFile(text)! : text);
   const { 'lockstep.drafts': drafts = [], 'lockstep.lessons': lessons = [], ...others } = work;
 
   async function openWork(): Promise<void> {
@@ -412,16 +475,18 @@ describe.each(readdirSync(WORK_FOLDER))('the work file %s', (fileName) => {
   test('opens whole in an empty browser, where its drafts become copies', async () => {
     await openWork();
     const stored = new Map(collectWork().map(({ key, value }) => [key, value]));
-    // A rule's code has entries of its own.
-    const readRule = (key: string) => ({
+    // Since version 4, a rule's code has entries of its own.
+    const joinRule = (key: string) => ({
       ...(stored.get(key) as object),
       code: stored.get(`${key}.code`),
       before: (stored.get(`${key}.versions`) as readonly { code: string }[] | undefined)?.[0]?.code,
     });
     // An empty list isn't stored.
-    const read = (key: string) => (key.startsWith('lockstep.rule.') ? readRule(key) : (stored.get(key) ?? []));
+    const read = (key: string) =>
+      version < 4 && key.startsWith('lockstep.rule.') ? joinRule(key) : (stored.get(key) ?? []);
     expect(Object.fromEntries(Object.keys(others).map((key) => [key, read(key)]))).toMatchObject(others);
-    expect(readLessons()).toHaveLength(lessons.length);
+    const ownLessonKeys = Object.keys(others).filter((key) => /^lockstep\.lesson\..+\.code$/.test(key));
+    expect(readLessons()).toHaveLength(lessons.length + ownLessonKeys.length);
     for (const lesson of lessons) expect(readLessons()).toContainEqual(expect.objectContaining(lesson));
     for (const { title, link } of drafts)
       expect(readSavedRuns()).toContainEqual(expect.objectContaining({ title, link }));
@@ -430,7 +495,7 @@ describe.each(readdirSync(WORK_FOLDER))('the work file %s', (fileName) => {
   test('gives the page its code, progress and notes', async () => {
     await openWork();
     // The reader of `outsideWorkshops` would overwrite the storage.
-    const skipped = [OWN_FAULTS_KEY, 'lockstep.outsideWorkshops'];
+    const skipped = [OWN_FAULTS_KEY, LESSON_PLACE_KEY, 'lockstep.outsideWorkshops'];
     for (const [key, value] of Object.entries(others)) {
       if (skipped.includes(key) || isRetiredAnswer({ key })) continue;
       const [, name, id, part] = key.split('.');

@@ -101,6 +101,20 @@ const AUTHORED = {
   ],
 };
 
+const STORY = {
+  title: 'INC-412: payments ran twice',
+  by: 'Dana',
+  story: { endMs: 20_000 },
+  names: { job: { one: 'payment', many: 'payments' }, 'photo-store': { one: 'payments database' } },
+  question: 'Do they all succeed?',
+  answers: [{ text: 'They do' }, { text: 'Some fail', right: true, stale: true }],
+  stops: [
+    { when: { atMs: 5_000 }, why: 'All was quiet. '.repeat(25).trim(), at: ['worker-2'] },
+    { when: { atMs: 7_000 }, why: 'Worker 1 crashes.', drafted: true },
+    { when: { atMs: 18_000 }, why: 'Still failing.', stale: true },
+  ],
+};
+
 /** By playground: a process to kill, and what one of its controls does. */
 const PLAYGROUND_ACTIONS = {
   'sandbox-queue': ['worker-1', { do: 'set', parameter: 'failureProbability', value: 0.05 }],
@@ -116,6 +130,7 @@ const PLAYGROUND_ACTIONS = {
   'sandbox-exactly-once': ['server-2', { do: 'set', parameter: 'delivery', value: 'exactlyOnce' }],
   'sandbox-counter': ['app-1', { do: 'set', parameter: 'counting', value: 'atomic' }],
   'sandbox-outbox': ['database', { do: 'set', parameter: 'publishing', value: 'outbox' }],
+  'sandbox-slow-store': ['worker-1', { do: 'set', parameter: 'idempotent', value: true }],
 } as const;
 
 /** Each playground after two actions, which fit a readable link, and after so many that the link is packed. */
@@ -229,6 +244,12 @@ function createCurrentLinks(): readonly string[] {
       }),
       { viewMs: 2_000, card: { kind: 'election', id: 20 } },
     ],
+    [createScenario({ preset: 'sandbox-slow-store', ...STORY }), { viewMs: 20_000 }],
+    [
+      createScenario({ preset: 'sandbox-raft', script: [{ atMs: 900, do: 'crash', target: 'leader' }] }),
+      { viewMs: 100, card: { kind: 'election', id: 20, shownEvent: 40 }, ranMs: 2_000 },
+    ],
+    [importLog('discarded-jobs.csv', false, 'engine/simulation/scenarios/links'), {}],
     ...exercises.map((exercise) => {
       const [tried] = gradeVersion({ exercise: exercise.id, version: exercise.solution.id });
       return [tried!.scenario, {}] as const;
@@ -261,7 +282,7 @@ if (release !== undefined) {
     const opened = readLink(link, catalogue);
     if (!opened.ok) throw new Error(opened.problem.sentence);
     const { view, scenario } = opened.value;
-    const authored = scenario.by === AUTHORED.by ? AUTHORED : undefined;
+    const authored = [AUTHORED, STORY].find(({ by }) => by === scenario.by);
     return JSON.stringify({ link, view, opens: getRunFields(scenario), authored });
   });
   writeFileSync(join(FOLDER, `${release}.jsonl`), `${lines.join('\n')}\n`);

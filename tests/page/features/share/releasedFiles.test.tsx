@@ -49,6 +49,11 @@ describe.each(names)('%s, saved with the texts of its release,', (name) => {
     expect(getScenarioAuthor(scenario)).toBeUndefined();
   });
 
+  test.each(saved.view ? [saved.view] : [])('opens at its `view`, %s', async (view) => {
+    await openScenario(saved);
+    expect(location.hash).toContain(`&${view}&`);
+  });
+
   test('opens without its `panels`, which would make its link a long one', async () => {
     expect(await openScenario({ ...saved, panels: ['leadership', 'operations'] })).not.toHaveProperty('panels');
   });

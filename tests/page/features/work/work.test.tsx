@@ -132,7 +132,8 @@ const releases = readPins<{ readonly stored: { readonly [key: string]: string } 
 test.each(releases)('the work that %s stored is exported and opens', async (_, { stored }) => {
   for (const [key, text] of Object.entries(stored)) localStorage.setItem(key, text);
   const text = download();
-  const exported = Object.keys(JSON.parse(text).work).filter((key) => !/^lockstep\.(rule|lesson)\..+\./.test(key));
+  const isMigrated = (key: string) => /^lockstep\.(rule|lesson)\..+\./.test(key) && !(key in stored);
+  const exported = Object.keys(JSON.parse(text).work).filter((key) => !isMigrated(key));
   expect(exported).toEqual(Object.keys(stored).filter(findEntryKind).sort());
   const readTexts = () => [
     listTextKeys('lockstep.rule.')

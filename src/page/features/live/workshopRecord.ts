@@ -51,7 +51,7 @@ const recordSchema = v.object({
 
 export type WorkshopRecord = v.InferOutput<typeof recordSchema>;
 
-export const EMPTY_RECORD: WorkshopRecord = {
+const EMPTY_RECORD: WorkshopRecord = {
   version: 1,
   updatedAtMs: 0,
   lesson: '',

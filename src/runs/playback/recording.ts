@@ -29,6 +29,8 @@ export type RecordingOptions = {
   readonly now?: () => number;
   /** Whether to compute the trace hash. Only tests need it. */
   readonly hash?: boolean;
+  /** For a picture without cards or captions. Writing the log's sentences takes a quarter of a long seek. */
+  readonly skipsEventLog?: boolean;
   /** The side of a comparison; defaults to the first. The second side never plays on its own, it follows the first. */
   readonly side?: SideName;
   /** Whether the scenario opens as a playground. By default, only a set-up's preset does. */
@@ -110,7 +112,7 @@ export class Recording {
       start: scenario.start,
       decider: getRecordedDecider(scenario, isTapeStale),
       folds,
-      describeEntry: world.describeEntry,
+      describeEntry: this.options.skipsEventLog ? undefined : world.describeEntry,
       tracedMessages: world.tracedMessages,
       now: this.now,
       hash: this.options.hash,

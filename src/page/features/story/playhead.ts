@@ -21,7 +21,7 @@ export const isPlaying = ({ micros, targetMicros }: Position): boolean => micros
 /** Keeps a session of its own at the moment that a story shows. */
 export function createPlayhead(scenario: Scenario, isPlayground: boolean, firstMicros: Micros) {
   const world = withTerms(getLoadedWorld(scenario.world)!, scenario);
-  const session = createSession({ world, scenario, viewMicros: 0, isPlayground });
+  const session = createSession({ world, scenario, viewMicros: 0, isPlayground, skipsEventLog: true });
   const editable = { ...toEditableScenario(scenario), isPlayground };
   const store = createStore<Position>(() => ({ micros: firstMicros, targetMicros: firstMicros, isSeeking: false }));
 

@@ -115,5 +115,8 @@ export const faultVerifiers: readonly CaptionVerifier[] = [
   verifier(String.raw`Jobs? ([\d, and]+) (?:is|are) lost`, (truth, jobs) =>
     parseNumbers(jobs).every((job) => truth.jobs('jobLost').has(job)),
   ),
-  verifier('# jobs are lost', (truth, count) => truth.findEntries('jobLost').length >= Number(count)),
+  verifier(
+    '# jobs (?:are lost|have failed too)',
+    (truth, count) => truth.findEntries('jobLost').length >= Number(count),
+  ),
 ];

@@ -1,3 +1,5 @@
+import { parseRecordedJobs, type RecordText } from '#worlds/common/model/recordedJobs.ts';
+import { yourQueue } from '#worlds/work-queue/library/yourQueue.ts';
 import {
   type CaptionVerifier,
   DURATION,
@@ -10,6 +12,9 @@ import {
   verifier,
 } from './captionVerifier.ts';
 import type { GroundTruth } from './groundTruth.ts';
+
+/** The jobs of the library's only log. */
+const LOGGED_JOBS = parseRecordedJobs((yourQueue.start as { record: RecordText }).record);
 
 const workers = (truth: GroundTruth) => truth.processesOfKind('worker');
 const isBusy = ({ data }: { data?: unknown }): boolean =>
@@ -54,8 +59,14 @@ function hasRunEmpty(truth: GroundTruth, counts: { readonly [outcome in Outcome]
 export const workQueueVerifiers: readonly CaptionVerifier[] = [
   verifier('It was working on job #', hasJobEntry('workStarted')),
   verifier(
-    String.raw`job #(?: \(.*\))?(?: away,| is lost|, so the job is lost|\. Nobody tries again| fails .* is lost)`,
+    String.raw`job #(?: \(.*\))?(?: away,| is lost| has failed too|, so the job is lost|\. Nobody tries again| fails .* is lost)`,
     hasJobEntry('jobLost'),
+  ),
+  verifier(
+    'Job # fails, and your log has no further attempt',
+    (truth, job) =>
+      truth.has('jobLost', { itemId: Number(job) }) &&
+      countFailures(truth, job) >= LOGGED_JOBS[Number(job) - 1]!.attempts.length,
   ),
   verifier('Job # fails # times', (truth, job, count) => countFailures(truth, job) >= Number(count)),
   verifier('Job # has failed at least # times', (truth, job, count) => countFailures(truth, job) >= Number(count)),
@@ -197,13 +208,13 @@ export const workQueueVerifiers: readonly CaptionVerifier[] = [
       truth.jobs('itemDeadLettered', { reason: 'another job of its batch failed' }).size >= Number(count),
   ),
   verifier(
-    '(?:The first # jobs are done|The queue ran empty: # done(?:, # lost)?(?:, # in the dead-letter queue)?)',
+    '(?:The first # jobs are done|The queue ran empty: # done(?:, # (?:lost|failed))?(?:, # in the dead-letter queue)?)',
     (truth, all, done, lost = '0', dead = '0') =>
       hasRunEmpty(truth, { done: Number(all ?? done), lost: Number(lost), dead: Number(dead) }),
   ),
   // These counts also appear in the headline.
   verifier(
-    '(?:All # jobs are done|The queue is empty: # done(?:, # lost)?)',
+    '(?:All # jobs are done|The queue is empty: # done(?:, # (?:lost|failed))?)',
     (truth, all, done, lost = '0') =>
       truth.memoryOrDisk('broker').messages.size === 0 &&
       truth.metric('completions') === Number(all ?? done) &&

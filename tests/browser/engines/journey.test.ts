@@ -181,8 +181,11 @@ describe.each(ENGINES.map((engine) => [engine.name, engine] as const))('%s', (_,
     await page.waitFor('[data-story="summary"] button', /^Watch it/);
     const story = draftStory(requestLink(await page.evaluate(() => location.hash)));
     const getTexts = (selector: string) =>
-      page.evaluate((query) => [...document.querySelectorAll(query)].map(({ textContent }) => textContent), selector);
-    expect(await getTexts('[data-story] h2')).toEqual([story.headline]);
+      page.evaluate(
+        (query) => [...document.querySelectorAll(query)].map(({ textContent }) => textContent.replace(/\s/g, ' ')),
+        selector,
+      );
+    expect(await getTexts('[data-story] [aria-live] > h2')).toEqual([story.headline]);
 
     await page.click('button', /^Watch it/);
     await page.waitFor('[data-story="steps"] [data-address]', /crashed/);

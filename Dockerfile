@@ -1,12 +1,12 @@
 # A server for many trainers' workshops. docs/hosting.md shows how to run it behind an HTTPS proxy.
-FROM node:24-bookworm-slim AS build
+FROM node:26-bookworm-slim AS build
 WORKDIR /source
 COPY . .
 # With it, the page's section For trainers links to this server's /lead.
 ARG LIVE_URL
 RUN npm ci && npm pack && tar -xzf lockstep-*.tgz
 
-FROM node:24-bookworm-slim
+FROM node:26-bookworm-slim
 WORKDIR /app
 COPY --from=build /source/package .
 USER node

@@ -11,7 +11,7 @@ jobs:
     runs-on: ubuntu-latest
     # The versions here are those in tests/real/observed. Debian 12 has HAProxy 2.6 and nginx 1.22.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       # Reaps the children of killed programs.
       options: --init
     timeout-minutes: 60
@@ -30,6 +30,6 @@ jobs:
       - run: echo "$MAMBA_ROOT_PREFIX/envs/real/bin" >> "$GITHUB_PATH"
       - uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
       - run: npm ci
       - run: npm run test:real

@@ -3,7 +3,7 @@ name: sweeps
 
 on:
   schedule:
-    - cron: '23 2 * * 6'
+    - cron: "23 2 * * 6"
   workflow_dispatch:
     inputs:
       seed:
@@ -37,12 +37,12 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - if: matrix.script == 'test:dotnet'
         uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
       - run: npm ci
       - run: npm run ${{ matrix.script }}
       - if: failure()

@@ -19,7 +19,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm ci
       - run: npm pack
@@ -50,10 +50,10 @@ jobs:
           path: my work
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
       # Each command has its own step, because PowerShell reports only the last exit status.
       - run: Add-Content $env:GITHUB_ENV "PACKAGE=$((Get-Item lockstep-*.tgz).Name)"
       # The page prints this command.
@@ -79,7 +79,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - name: npm start installs the dependencies and serves the page
         run: |
           $server = Start-Process ${{ matrix.shell }} '${{ matrix.flag }} npm start' -NoNewWindow -PassThru

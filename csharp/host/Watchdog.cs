@@ -58,8 +58,8 @@ internal sealed class Watchdog(LearnerCode code)
                 RefuseLoop();
             }
 
-            // Little CPU time doesn't prove that the thread is blocked: early .NET 8 on Apple Silicon reports 42 times
-            // too little (dotnet/runtime#91958).
+            // Little CPU time doesn't prove that the thread is blocked: a runtime once reported 42 times too
+            // little on Apple Silicon (dotnet/runtime#91958).
             if (polls >= MaxPolls)
             {
                 Protocol.RefuseAtLimit(Stuck, 0);

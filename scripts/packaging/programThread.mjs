@@ -1,5 +1,4 @@
 // Worker thread that does the I/O with a learner's program while the simulation's thread blocks (`src/cli/program.ts`).
-// It is JavaScript because TypeScript worker threads don't start on Node 20.
 import { spawn, spawnSync } from 'node:child_process';
 import process from 'node:process';
 import { createInterface } from 'node:readline';

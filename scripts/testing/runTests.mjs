@@ -51,7 +51,7 @@ function chooseGroups() {
 function requireDotnet() {
   const sdks = spawnSync('dotnet', ['--list-sdks'], { encoding: 'utf8' }).stdout ?? '';
   if (sdks.split('\n').some((sdk) => Number.parseInt(sdk, 10) >= 8)) return;
-  console.error('These tests need the .NET SDK 8 or newer: get it at https://dotnet.microsoft.com/download');
+  console.error('These tests need the .NET SDK 11 or newer: get it at https://dotnet.microsoft.com/download');
   process.exit(1);
 }
 

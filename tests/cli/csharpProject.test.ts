@@ -75,7 +75,7 @@ test('creates nothing without an SDK', async () => {
 });
 
 test('chooses the newest SDK, and refuses an old one or a bare runtime', () => {
-  expect(chooseSdk('8.0.408 [/a b]\r\n10.0.100-rc.1 [/a b]\r\n').folder).toBe(join('/a b', '10.0.100-rc.1'));
-  expect(() => chooseSdk('6.0.428 [/sdk]\n7.0.410 [/sdk]\n')).toThrow('8 or newer, but the newest here is 7.0.410');
+  expect(chooseSdk('8.0.408 [/a b]\r\n11.0.100-rc.1 [/a b]\r\n').folder).toBe(join('/a b', '11.0.100-rc.1'));
+  expect(() => chooseSdk('8.0.408 [/sdk]\n10.0.401 [/sdk]\n')).toThrow('11 or newer, but the newest here is 10.0.401');
   expect(() => chooseSdk('')).toThrow('none was found');
 });

@@ -10,8 +10,7 @@ import { createRuleHost, expectDotnet, POLLY_VERSION } from './support.ts';
 const run = promisify(execFile);
 const read = (path: string) => readFileSync(path, 'utf8');
 
-/** C# 12 is the language of .NET 8. */
-const BUILD_OPTIONS = ['--disable-build-servers', '-warnaserror', '-p:LangVersion=12', '-p:NuGetAudit=false'];
+const BUILD_OPTIONS = ['--disable-build-servers', '-warnaserror', '-p:NuGetAudit=false'];
 
 /** Exports `Mine.cs`, and returns the path of its assembly. */
 async function exportAndBuild(id: string, files: { readonly [path: string]: string }): Promise<string> {

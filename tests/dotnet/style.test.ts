@@ -7,7 +7,6 @@ import { expectDotnet, POLLY_VERSION } from './support.ts';
 const read = (path: string) => readFileSync(join('csharp', path), 'utf8');
 
 const SETTINGS = `
-    <LangVersion>12</LangVersion>
     <NuGetAudit>false</NuGetAudit>
   </PropertyGroup>
   <ItemGroup>

@@ -15,7 +15,7 @@ const PROBES = 'tests/examples/probes';
 async function buildCSharp(kind: ProgramKind, folder: string): Promise<void> {
   for (const part of ['shared', kind]) cpSync(`examples/csharp/${part}`, folder, { recursive: true });
   cpSync(`${PROBES}/${kind}.cs`, join(folder, `${kind}.cs`));
-  const options = ['--disable-build-servers', '-warnaserror', '-p:LangVersion=12', '-p:NuGetAudit=false'];
+  const options = ['--disable-build-servers', '-warnaserror', '-p:NuGetAudit=false'];
   await promisify(execFile)('dotnet', ['build', ...options, '-o', 'bin'], { cwd: folder });
 }
 

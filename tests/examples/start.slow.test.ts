@@ -11,8 +11,8 @@ function start(body: string, env: NodeJS.ProcessEnv = { LOCK_URLS: 'http://127.0
   const file = join(folder, 'coordinator.mts');
   const typeImport = "import type { Clients } from './lockstep-coordinator.js';";
   writeFileSync(file, `${typeImport}\nexport async function coordinator(clients: Clients) { ${body} }`);
-  const olderNode = 'data:text/javascript,delete Promise.try';
-  const args = ['--import', olderNode, '--import', 'tsx', 'examples/adapters/coordinator/main.ts', file];
+  const withoutBuiltIn = 'data:text/javascript,delete Math.sumPrecise';
+  const args = ['--import', withoutBuiltIn, '--import', 'tsx', 'examples/adapters/coordinator/main.ts', file];
   return spawnSync(process.execPath, args, { env, encoding: 'utf8' });
 }
 
@@ -20,13 +20,13 @@ test('a missing address is named', () => {
   expect(start('', {})).toMatchObject({ status: 2, stderr: expect.stringContaining('LOCK_URLS') });
 });
 
-test('a missing built-in is named with its version, even if the program catches errors', () => {
-  const result = start('try { await Promise.try(() => 1); } catch {}');
-  expect(result).toMatchObject({ status: 2, stderr: expect.stringMatching(/Promise\.try.*Node 23/) });
+test('a missing built-in is named, even if the program catches errors', () => {
+  const result = start('try { Math.sumPrecise([1]); } catch {}');
+  expect(result).toMatchObject({ status: 2, stderr: expect.stringMatching(/Math\.sumPrecise.*polyfill/) });
 });
 
 test('a program can bring its own polyfill', () => {
-  const result = start("Promise.try ??= async (run) => run(); console.log(await Promise.try(() => 'ran'));");
+  const result = start("Math.sumPrecise ??= () => 'ran'; console.log(Math.sumPrecise([]));");
   expect(result).toMatchObject({ status: 0, stdout: 'ran\n' });
 });
 

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import process from 'node:process';
-import { describeDotnetSdk, MIN_DOTNET_SDK } from '#common/package/requirements.ts';
+import { DOTNET_REQUIREMENT, MIN_DOTNET_SDK } from '#common/package/requirements.ts';
 import { ProgramError } from '#engine/simulation/programs/protocol.ts';
 
 const DOWNLOAD_URL = 'https://dotnet.microsoft.com/download';
@@ -57,10 +57,10 @@ export function runDotnet(args: readonly string[], cwd?: string, signal?: AbortS
 /** Picks the newest SDK from the output of `dotnet --list-sdks`, which is in ascending order. */
 export function chooseSdk(list: string): Sdk {
   const [, version, parent] = [...list.matchAll(/^(\d+\.\S+) \[(.+)\]\s*$/gm)].at(-1) ?? [];
-  if (version !== undefined && Number.parseInt(version, 10) >= MIN_DOTNET_SDK.programs)
+  if (version !== undefined && Number.parseInt(version, 10) >= MIN_DOTNET_SDK)
     return { version, folder: join(parent!, version) };
   const found = version === undefined ? 'none was found' : `the newest here is ${version}`;
-  throw new ProgramError(`C# needs the ${describeDotnetSdk('programs')}, but ${found}: get it at ${DOWNLOAD_URL}`);
+  throw new ProgramError(`C# needs the ${DOTNET_REQUIREMENT}, but ${found}: get it at ${DOWNLOAD_URL}`);
 }
 
 export const requireSdk = async (): Promise<Sdk> => chooseSdk((await runDotnet(['--list-sdks'])).output);

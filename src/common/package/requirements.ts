@@ -1,10 +1,6 @@
 /* What users have to install. `tests/requirements.test.ts` holds `engines` and the manuals to these. */
 
-/** Vite sets these limits. */
-export const NODE_REQUIREMENT = 'Node 22.12 or newer (or Node 20, from 20.19)';
+export const NODE_REQUIREMENT = 'Node 26 or newer';
 
-/** A program's host needs `TimeProvider` and C# 12. A rule has no project, so it needs `dotnet run --file`. */
-export const MIN_DOTNET_SDK = { programs: 8, rules: 10 } as const;
-
-export const describeDotnetSdk = (use: keyof typeof MIN_DOTNET_SDK): string =>
-  `.NET SDK ${MIN_DOTNET_SDK[use]} or newer`;
+export const MIN_DOTNET_SDK = 11;
+export const DOTNET_REQUIREMENT = `.NET SDK ${MIN_DOTNET_SDK} or newer`;

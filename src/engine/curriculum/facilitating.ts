@@ -1,4 +1,4 @@
-import { describeDotnetSdk, NODE_REQUIREMENT } from '#common/package/requirements.ts';
+import { DOTNET_REQUIREMENT, NODE_REQUIREMENT } from '#common/package/requirements.ts';
 import { type Contingency, PLAYGROUND_STEP_ID } from './lesson.ts';
 import type { Plan } from './plan.ts';
 import type { RoomKind } from './roomKind.ts';
@@ -7,8 +7,7 @@ import { SAVE_TAKE_HOME } from './takeHome.ts';
 
 /** The SDK that people need to do these steps in C#. Undefined if nobody writes code. */
 export function findDotnetSdk(steps: readonly Step[]): string | undefined {
-  if (steps.some(({ kind }) => kind === 'code')) return describeDotnetSdk('rules');
-  return steps.some(isExercise) ? describeDotnetSdk('programs') : undefined;
+  return steps.some(isExercise) ? DOTNET_REQUIREMENT : undefined;
 }
 
 function listEquipment(steps: readonly Step[], { language }: Plan): readonly string[] {

@@ -145,7 +145,7 @@ const SMOKE_TESTS: { readonly [script: string]: () => Promise<void> } = {
     const PATH = [join(project.folder, 'bin'), process.env.PATH].join(delimiter);
     expect(await project.npm(['run', 'test:dotnet'], { PATH })).toEqual({
       status: 1,
-      output: 'These tests need the .NET SDK 8 or newer: get it at https://dotnet.microsoft.com/download\n',
+      output: 'These tests need the .NET SDK 11 or newer: get it at https://dotnet.microsoft.com/download\n',
     });
   },
 

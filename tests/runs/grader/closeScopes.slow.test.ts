@@ -29,12 +29,9 @@ test('QuickJS still needs the rewrite; once no bug is left, delete closeScopes a
 
 test('generated programs keep their values, lines and order of promise jobs', async () => {
   for (let seed = 1; seed <= (IS_FULL_SWEEP ? 2_000 : 200); seed++) {
-    const generate = (options = {}) => {
-      let count = 0;
-      return generateScopes(() => draw(seed, 'scopes', count++), options);
-    };
-    const code = generate();
-    expect(await runInQuickJS(closeScopes(code)), code).toBe(runInV8(generate({ lowersUsing: true })));
+    let count = 0;
+    const code = generateScopes(() => draw(seed, 'scopes', count++));
+    expect(await runInQuickJS(closeScopes(code)), code).toBe(runInV8(code));
   }
 });
 

@@ -1,6 +1,6 @@
 import { Fragment } from 'react';
 import { formatPackageCommand } from '#common/package/packageCommand.ts';
-import { describeDotnetSdk } from '#common/package/requirements.ts';
+import { DOTNET_REQUIREMENT } from '#common/package/requirements.ts';
 import { CSHARP_SERIES_URL, type CSharpInterface, csharpInterfaces } from '#engine/curriculum/reference/csharp.ts';
 import { LinkButton, lazyComponent, PlayIcon } from '../../ui/index.ts';
 import styles from './CSharpPage.module.css';
@@ -35,7 +35,7 @@ export default function CSharpPage() {
         </h2>
         <p className={styles.prose}>
           A rule is a shorter exercise: you write one method, and the workers on the stage follow it. You need the same
-          package and the {describeDotnetSdk('rules')}.
+          package and the {DOTNET_REQUIREMENT}.
         </p>
         <pre className={styles.code} translate="no">
           {formatExerciseCommand('after-failure')}

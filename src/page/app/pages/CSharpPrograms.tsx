@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { formatPackageCommand } from '#common/package/packageCommand.ts';
-import { describeDotnetSdk, NODE_REQUIREMENT } from '#common/package/requirements.ts';
+import { DOTNET_REQUIREMENT, NODE_REQUIREMENT } from '#common/package/requirements.ts';
 import { capitalize } from '#common/utils/text.ts';
 import type { ProgramId } from '#engine/simulation/programs/programId.ts';
 import { GetPackage } from '../../features/package/GetPackage.tsx';
@@ -41,7 +41,7 @@ export function CSharpPrograms() {
           <p>
             You need {NODE_REQUIREMENT} and the{' '}
             <a href="https://dotnet.microsoft.com/download" rel="noreferrer">
-              {describeDotnetSdk('programs')}
+              {DOTNET_REQUIREMENT}
             </a>
             . <GetPackage /> Then run this in the same folder:
           </p>

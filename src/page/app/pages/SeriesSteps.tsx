@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { formatPackageCommand } from '#common/package/packageCommand.ts';
-import { describeDotnetSdk } from '#common/package/requirements.ts';
+import { DOTNET_REQUIREMENT } from '#common/package/requirements.ts';
 import { CSHARP_SERIES_URL } from '#engine/curriculum/reference/csharp.ts';
 import { saveFile } from '../../state/saveFile.ts';
 import { copyText } from '../../ui/clipboard.ts';
@@ -18,9 +18,9 @@ export function SeriesSteps() {
   return (
     <ol className={styles.steps}>
       <Step title="Get the series" code={`git clone ${CSHARP_SERIES_URL}\ncd ${FOLDER}/Workshop1`}>
-        You need the {describeDotnetSdk('rules')}. The series targets .NET 9, so change{' '}
-        <code translate="no">net9.0</code> to your version, such as <code translate="no">net10.0</code>, in{' '}
-        <code translate="no">Workshop1.csproj</code> and <code translate="no">../Core/Core.csproj</code>.
+        You need the {DOTNET_REQUIREMENT}. The series targets .NET 9, so change <code translate="no">net9.0</code> to
+        your version, such as <code translate="no">net11.0</code>, in <code translate="no">Workshop1.csproj</code> and{' '}
+        <code translate="no">../Core/Core.csproj</code>.
       </Step>
       <Step title="Run its test" code="dotnet test">
         One job in ten fails, and <code translate="no">NaiveWorkDistributor</code> never tries it again. In Lockstep,

@@ -1,5 +1,5 @@
 import { formatPackageCommand } from '#common/package/packageCommand.ts';
-import { describeDotnetSdk } from '#common/package/requirements.ts';
+import { DOTNET_REQUIREMENT } from '#common/package/requirements.ts';
 import type { Exercise } from '#worlds/common/exercises/exercise.ts';
 import { CopyButton, useCopy } from '../../ui/CopyButton.tsx';
 import { Checkbox } from '../../ui/index.ts';
@@ -48,8 +48,8 @@ export default function CSharpExercise({ exercise, lines }: CSharpExerciseProps)
   return (
     <>
       <p className={styles.task}>
-        <strong>C# runs on your own computer,</strong> with Node and the {describeDotnetSdk('rules')}. <GetPackage />{' '}
-        Then run this in the folder that has the file:
+        <strong>C# runs on your own computer,</strong> with Node and the {DOTNET_REQUIREMENT}. <GetPackage /> Then run
+        this in the folder that has the file:
       </p>
       <pre className={styles.command} translate="no">
         {command}

@@ -8,7 +8,7 @@ import {
   useRef,
   useState,
 } from 'react';
-import { describeDotnetSdk } from '#common/package/requirements.ts';
+import { DOTNET_REQUIREMENT } from '#common/package/requirements.ts';
 import type { CheckFailure } from '#engine/narration/entries.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import type { GradedTestCase } from '#runs/grader/gradeVersion.ts';
@@ -81,7 +81,7 @@ export function CodeExercise({ exercise, starter, sliders }: CodeExerciseProps) 
           <p className={styles.needs}>
             {isCSharpPlan && isProjected
               ? 'Live editing here is TypeScript. On your laptop, use the C# tab.'
-              : `C# needs Node and the ${describeDotnetSdk('rules')} on your computer.`}
+              : `C# needs Node and the ${DOTNET_REQUIREMENT} on your computer.`}
           </p>
         )}
         {tab === 'typescript' && hints.length < exercise.hints.length && (

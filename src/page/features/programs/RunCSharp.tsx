@@ -2,7 +2,7 @@ import { type FormEvent, useState } from 'react';
 import { useStore } from 'zustand';
 import { formatPackageCommand } from '#common/package/packageCommand.ts';
 import { packageFile } from '#common/package/packageFile.prepared.ts';
-import { describeDotnetSdk, NODE_REQUIREMENT } from '#common/package/requirements.ts';
+import { DOTNET_REQUIREMENT, NODE_REQUIREMENT } from '#common/package/requirements.ts';
 import { capitalize } from '#common/utils/text.ts';
 import { DEFAULT_PORT, type LanguageId } from '#runs/grader/programs/servedFile.ts';
 import { getNoun, type Program } from '#worlds/common/programs/program.ts';
@@ -169,7 +169,7 @@ function CommandSteps({ program, fileName, workshop }: CommandStepsProps) {
           {fileName.endsWith('.cs') && (
             <>
               {' '}
-              and the <a href={to.csharp}>{describeDotnetSdk('programs')}</a>
+              and the <a href={to.csharp}>{DOTNET_REQUIREMENT}</a>
             </>
           )}
           {!workshop && ', and it opens a tab where you can kill the program’s processes'}. <PowerShellHint />

@@ -1,4 +1,4 @@
-/** Like `Map.groupBy`, which Node 20 doesn't have. */
+/** Like `Map.groupBy`, which our oldest browsers don't have. */
 export function groupBy<T, Key>(items: readonly T[], getKey: (item: T) => Key): ReadonlyMap<Key, readonly T[]> {
   const groups = new Map<Key, T[]>();
   for (const item of items) {

@@ -11,8 +11,7 @@ import { catalogue } from '#worlds/registry/library.ts';
 export type Question = { readonly preset: string; readonly seed: number };
 /** `missing` if this commit has no such scenario. */
 export type Answer =
-  | { readonly result: Omit<RunResult, 'scenario'>; readonly seconds: number }
-  | { readonly missing: true };
+  { readonly result: Omit<RunResult, 'scenario'>; readonly seconds: number } | { readonly missing: true };
 
 /** The timed run is this many times longer than the scenario, so that startup cost doesn't dominate. */
 const DURATION_FACTOR = 5;

@@ -47,7 +47,7 @@ export class LineWriter {
 
   private flush(): void {
     const bytes = Buffer.from(this.buffer);
-    for (let offset = 0; offset < bytes.length; ) offset += writeSync(this.file, bytes, offset);
+    for (let offset = 0; offset < bytes.length;) offset += writeSync(this.file, bytes, offset);
     this.buffer = '';
   }
 }

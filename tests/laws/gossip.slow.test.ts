@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Address, Command } from '#engine/simulation/kernel/types.ts';
 import {
@@ -16,8 +16,8 @@ const choices = fc.array(arbitraryFraction, { minLength: 1, maxLength: 6 });
 
 describe('kernel properties in generated gossip scenarios', () => {
   for (const [n, [title, law]] of LAWS.entries())
-    it(title, () => {
-      fc.assert(fc.property(gossipScenarios, choices, law), lawOptions(60, n));
+    it(title, async () => {
+      await fc.assert(fc.property(gossipScenarios, choices, law), lawOptions(60, n));
     });
 
   it('different seeds give different runs', () => {
@@ -84,9 +84,9 @@ describe('random streams', () => {
     purpose: fc.constantFrom('jitter', 'victim', 'labour', 'idle thoughts'),
   });
 
-  it('an extra draw in one process does not affect any other process, link or fate stream', () => {
+  it('an extra draw in one process does not affect any other process, link or fate stream', async () => {
     let compared = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(stableNetworkScenarios, extraDraw, (scenario, extra) => {
         const before = collectDraws(scenario, undefined);
         const after = collectDraws(scenario, extra);
@@ -108,8 +108,8 @@ describe('random streams', () => {
     expect(compared).toBeGreaterThan(50 * lawOptions(60).numRuns);
   });
 
-  it('an unused draw from a separate stream does not change the run', () => {
-    fc.assert(
+  it('an unused draw from a separate stream does not change the run', async () => {
+    await fc.assert(
       fc.property(gossipScenarios, (scenario) => {
         const world = gossipWorld({ of: 'node-2', purpose: 'idle thoughts' });
         expect(runGenerated({ ...scenario, world }).hash).toBe(runGenerated(scenario).hash);
@@ -126,9 +126,9 @@ function getCommandKey({ do: verb, message }: Command): string {
 }
 
 describe('the generated scenarios', () => {
-  it('cover every command and every kind of entry at least 50 times', () => {
+  it('cover every command and every kind of entry at least 50 times', async () => {
     const counts = new Map<string, number>();
-    for (const scenario of fc.sample(gossipScenarios, { numRuns: 400 })) {
+    for (const scenario of await fc.sample(gossipScenarios, { numRuns: 400 })) {
       for (const { kind, data, causeId } of runGenerated(scenario).entries) {
         const names = [kind];
         if (kind === 'messageDropped') names.push(`${kind} ${data.reason as string}`);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { formatAnswer } from '#engine/narration/why.ts';
 import { getWorld } from '#worlds/registry/worlds.ts';
@@ -17,14 +17,14 @@ function expectCauses(answers: ReturnType<typeof askEverything>): void {
   expect(texts.filter((text) => text.includes('doesn’t show'))).toEqual([]);
 }
 
-it.each(WORLDS)('%s: no answer about overlapping faults says that the run doesn’t show the cause', (worldId) => {
+it.each(WORLDS)('%s: no answer about overlapping faults says that the run doesn’t show the cause', async (worldId) => {
   const property = fc.property(arbitraryOverlappingFaults(worldId), (scenario) => {
     expectCauses(askEverything(scenario));
   });
-  fc.assert(property, { ...lawOptions(60, 410), endOnFailure: true });
+  await fc.assert(property, { ...lawOptions(60, 410), endOnFailure: true });
 });
 
-it.each(WORLDS)('%s: the answers about gaps and processes are true under overlapping faults', (worldId) => {
+it.each(WORLDS)('%s: the answers about gaps and processes are true under overlapping faults', async (worldId) => {
   const property = fc.property(arbitraryOverlappingFaults(worldId), (scenario) => {
     const end = runUpTo(scenario, getWorld(worldId)!, scenario.untilMs * 1_000);
     const answers = askEverything(scenario);
@@ -32,7 +32,7 @@ it.each(WORLDS)('%s: the answers about gaps and processes are true under overlap
     const asked = answers.filter(({ about }) => about.kind === 'noLeader' || about.kind === 'address');
     expect(asked.flatMap(({ answer }) => findFalseClaims(answer, end))).toEqual([]);
   });
-  fc.assert(property, { ...lawOptions(40, 411), endOnFailure: true });
+  await fc.assert(property, { ...lawOptions(40, 411), endOnFailure: true });
 });
 
 it.each([

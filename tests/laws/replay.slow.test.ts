@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, it } from 'vitest';
 import { catalogue } from '#worlds/registry/library.ts';
 import { arbitraryDraft } from '../support/arbitraryDraft.ts';
@@ -37,11 +37,11 @@ describe.each(catalogue.worlds)('a generated scenario of $id has the same trace'
   );
   const scenarios = arbitraryDraft(world, { untilMs: 2_000, plansMost: 30, lively }).map(playLive);
 
-  it('when its script is given as live actions', () => {
-    fc.assert(fc.property(scenarios, choices, sameAsLive), lawOptions(15));
+  it('when its script is given as live actions', async () => {
+    await fc.assert(fc.property(scenarios, choices, sameAsLive), lawOptions(15));
   });
 
-  it('when it is restored from any snapshot', () => {
-    fc.assert(fc.property(scenarios, choices, sameFromSnapshots), lawOptions(15, 1));
+  it('when it is restored from any snapshot', async () => {
+    await fc.assert(fc.property(scenarios, choices, sameFromSnapshots), lawOptions(15, 1));
   });
 });

@@ -1,5 +1,5 @@
 import { scaleLinear } from 'd3-scale';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Box, overlap } from '#engine/scene/parts/box.ts';
 import { drawResult, type ResultInput } from '#engine/scene/result/drawResult.ts';
@@ -107,8 +107,8 @@ const bursts = fc
 const getDistance = (from: number, to: readonly number[]) => Math.min(...to.map((other) => Math.abs(other - from)));
 
 describe('no mark moves in time', () => {
-  it.each(Object.entries(FORMS))('%s', (_, drawForm) => {
-    fc.assert(
+  it.each(Object.entries(FORMS))('%s', async (_, drawForm) => {
+    await fc.assert(
       fc.property(widths, bursts, (width, times) => {
         const marks = drawForm(width, times);
         const expected = times.map(readAxis(marks));
@@ -120,8 +120,8 @@ describe('no mark moves in time', () => {
     );
   });
 
-  it('bars in a chart', () => {
-    fc.assert(
+  it('bars in a chart', async () => {
+    await fc.assert(
       fc.property(widths, bursts, (width, times) => {
         const evidence: Evidence = { ...common, form: 'chart', quantity: 'Writes', stepMs: 500 };
         const { marks } = draw(width, toDots(times), { evidence });

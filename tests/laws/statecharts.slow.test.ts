@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { AnyStateNode } from 'xstate';
 import { createStatechart, getArrowId, listStates, OFF } from '#engine/simulation/machines/statechart.ts';
@@ -45,9 +45,9 @@ describe('every transition that is taken is a drawn, labelled arrow', () => {
     for (const scenario of sides) expectEveryTransitionDrawn(scenario, getWorld(preset.world)!);
   });
 
-  it.each(catalogue.worlds)('under random actions in $id', (world) => {
+  it.each(catalogue.worlds)('under random actions in $id', async (world) => {
     const presets = catalogue.presets.filter((preset) => preset.world === world.id && preset.untilMs <= 60_000);
-    for (const interaction of fc.sample(arbitraryUserInteraction(presets), { numRuns: 12 }))
+    for (const interaction of await fc.sample(arbitraryUserInteraction(presets), { numRuns: 12 }))
       expectEveryTransitionDrawn(playUserInteraction(interaction, world), world);
   });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Parameters } from '#engine/simulation/kernel/types.ts';
 import { narrate } from '#runs/analysis/narrate.ts';
@@ -42,16 +42,16 @@ const variants = ['finish', 'ignore', 'release'].flatMap((onTerminate) =>
   })),
 );
 
-test('the caption on screen is true at every instant', () => {
-  const problems = fc.sample(arbitraryUserInteraction(variants), lawOptions(40)).flatMap((interaction) => {
+test('the caption on screen is true at every instant', async () => {
+  const problems = (await fc.sample(arbitraryUserInteraction(variants), lawOptions(40))).flatMap((interaction) => {
     const scenario = playUserInteraction(interaction, world);
     return findFalseCaptions(scenario, narrate(scenario, world, { speed: 1, isAuto: true }).captions);
   });
   expect(problems).toEqual([]);
 });
 
-test('answers to “Why?” are true, and their fixes work', () => {
-  const interactions = fc.sample(arbitraryUserInteraction(variants), lawOptions(40));
+test('answers to “Why?” are true, and their fixes work', async () => {
+  const interactions = await fc.sample(arbitraryUserInteraction(variants), lawOptions(40));
   expect(interactions.flatMap((interaction) => findWhyProblems(interaction, world))).toEqual([]);
 });
 

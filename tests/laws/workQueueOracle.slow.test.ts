@@ -93,7 +93,7 @@ function runWithOracle({ parameters, script, seed }: ChaosScenario): {
   const run = new WorkQueueRun(parameters, script, seed);
   const oracle = new LossOracle();
   const endMicros = msToMicros(END_MS);
-  for (let next = run.simulation.nextAtMicros(); next !== undefined && next <= endMicros; ) {
+  for (let next = run.simulation.nextAtMicros(); next !== undefined && next <= endMicros;) {
     run.simulation.step();
     oracle.look(run);
     next = run.simulation.nextAtMicros();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { gradeLevels } from '#page/features/programs/gradingPool.ts';
 import { type BatchResult, createGradingQueue } from '#page/features/programs/gradingQueue.ts';
@@ -11,35 +11,40 @@ test('the pool leaves one core free if there are more than two', () => {
   expect([1, 2, 3, 4, 16].map(getPoolSize)).toEqual([1, 2, 2, 3, 4]);
 });
 
-test('any order of completion gives the events of serial grading', () => {
+test('any order of completion gives the events of serial grading', async () => {
   const outcome = fc.oneof({ arbitrary: fc.constant('passes'), weight: 8 }, fc.constantFrom('fails', 'throws'));
   const levelOutcomes = fc.array(fc.array(outcome, { minLength: 1, maxLength: 22, size: 'max' }), { minLength: 1 });
-  fc.assert(
-    fc.property(levelOutcomes, fc.integer({ min: 1, max: 4 }), fc.infiniteStream(fc.nat()), (outcomes, size, picks) => {
-      function grade({ level, firstSeed, lastSeed }: SeedBatch): BatchResult {
-        for (let seed = firstSeed; seed <= lastSeed; seed++) {
-          const result = outcomes[Number(level)]![seed - 1];
-          if (result === 'throws') return { kind: 'mistake', mistake: { sentence: level, line: seed } };
-          if (result !== 'passes') return { kind: 'graded', level, failedSeed: seed };
+  await fc.assert(
+    fc.property(
+      levelOutcomes,
+      fc.integer({ min: 1, max: 4 }),
+      fc.iterator(fc.nat(), { minLength: Number.POSITIVE_INFINITY }),
+      (outcomes, size, picks) => {
+        function grade({ level, firstSeed, lastSeed }: SeedBatch): BatchResult {
+          for (let seed = firstSeed; seed <= lastSeed; seed++) {
+            const result = outcomes[Number(level)]![seed - 1];
+            if (result === 'throws') return { kind: 'mistake', mistake: { sentence: level, line: seed } };
+            if (result !== 'passes') return { kind: 'graded', level, failedSeed: seed };
+          }
+          return { kind: 'graded', level, failedSeed: undefined };
         }
-        return { kind: 'graded', level, failedSeed: undefined };
-      }
-      const levels = outcomes.map(({ length }, index) => ({ id: String(index), seedCount: length }));
-      const serial: CodeEvent[] = [];
-      for (const { id, seedCount } of levels)
-        if (serial.at(-1)?.kind !== 'mistake') serial.push(grade({ level: id, firstSeed: 1, lastSeed: seedCount }));
+        const levels = outcomes.map(({ length }, index) => ({ id: String(index), seedCount: length }));
+        const serial: CodeEvent[] = [];
+        for (const { id, seedCount } of levels)
+          if (serial.at(-1)?.kind !== 'mistake') serial.push(grade({ level: id, firstSeed: 1, lastSeed: seedCount }));
 
-      const queue = createGradingQueue(levels);
-      const running = Array.from({ length: size }, queue.take).filter((batch) => batch !== undefined);
-      const events: CodeEvent[] = [];
-      while (running.length > 0) {
-        const [batch] = running.splice(picks.next().value % running.length, 1);
-        events.push(...queue.complete(batch!, grade(batch!)));
-        const next = queue.take();
-        if (next !== undefined) running.push(next);
-      }
-      expect(events).toEqual([...serial, { kind: 'over' }]);
-    }),
+        const queue = createGradingQueue(levels);
+        const running = Array.from({ length: size }, queue.take).filter((batch) => batch !== undefined);
+        const events: CodeEvent[] = [];
+        while (running.length > 0) {
+          const [batch] = running.splice(picks.next().value! % running.length, 1);
+          events.push(...queue.complete(batch!, grade(batch!)));
+          const next = queue.take();
+          if (next !== undefined) running.push(next);
+        }
+        expect(events).toEqual([...serial, { kind: 'over' }]);
+      },
+    ),
     { numRuns: 300 },
   );
 });

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { listDistinctCases, pack, type Snapshot, unpack } from '../../scripts/pins/snapshots.ts';
 import { getPinPath, PIN_KINDS, packPins, readPins } from '../../scripts/pins/store.ts';
@@ -19,7 +19,7 @@ test('a set in another order is no change', () => {
   expect(pins).toEqual({ '@1.0.0+': { ids: ['a', 'b'] } });
 });
 
-test('any snapshots round-trip, with the order of their lists', () => {
+test('any snapshots round-trip, with the order of their lists', async () => {
   // Few keys and values, so that the releases overlap.
   const { json } = fc.letrec((tie) => ({
     json: fc.oneof(
@@ -29,7 +29,7 @@ test('any snapshots round-trip, with the order of their lists', () => {
       fc.dictionary(fc.constantFrom('a', 'b'), tie('json')),
     ),
   }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(json, { maxLength: 6 }).map(toSnapshots), (snapshots) => {
       expect(unpack(JSON.parse(JSON.stringify(pack(snapshots))))).toEqual(snapshots);
     }),

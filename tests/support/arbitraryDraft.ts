@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { Command, Json } from '#engine/simulation/kernel/types.ts';
 import { getCommands } from '#engine/simulation/scenarios/commands.ts';

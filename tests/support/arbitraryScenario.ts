@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Json } from '#engine/simulation/kernel/types.ts';
 import { getCommands } from '#engine/simulation/scenarios/commands.ts';
 import { getSliderMax } from '#engine/simulation/scenarios/parameters.ts';

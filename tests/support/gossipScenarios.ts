@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Command } from '#engine/simulation/kernel/types.ts';
 import { arbitraryPlan, type GeneratedScenario, playLive, type ScenarioDraft } from './generatedScenario.ts';
 import { GOSSIP_PARAMETERS, gossipWorld } from './gossip.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type AnyStateMachine, createMachine } from 'xstate';
 import { act, delay, when } from './untypedMachine.ts';
 

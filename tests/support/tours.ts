@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { buildScene, layoutScene } from '#engine/scene/buildScene.ts';
 import { findMentions } from '#engine/scene/mentions.ts';
@@ -138,10 +138,10 @@ function walk(tour: Tour, pick: (options: readonly Choice[]) => Choice): Path {
   return path;
 }
 
-const arbitraryPicker = fc.infiniteStream(fc.nat()).map(
+const arbitraryPicker = fc.iterator(fc.nat(), { minLength: Number.POSITIVE_INFINITY }).map(
   (stream) =>
     <T>(options: readonly T[]): T =>
-      options[stream.next().value % options.length]!,
+      options[stream.next().value! % options.length]!,
 );
 
 /** What the reader sees of a screen. */
@@ -205,8 +205,8 @@ export function testTour<W extends WorldTypes>(tour: Tour, claims: Claims<W>): v
 
     test('says only what is true, by a clicker’s choices', () => checkClaims(byDefault));
 
-    test('says only what is true, whatever the reader chooses', () => {
-      fc.assert(
+    test('says only what is true, whatever the reader chooses', async () => {
+      await fc.assert(
         fc.property(arbitraryPicker, (pick) => checkClaims(walk(tour, pick))),
         { numRuns: WALK_COUNT, endOnFailure: true },
       );
@@ -268,7 +268,7 @@ export function testTour<W extends WorldTypes>(tour: Tour, claims: Claims<W>): v
     expect(problems).toEqual([]);
   });
 
-  test('no frame rate, skip or step back changes a screen', () => {
+  test('no frame rate, skip or step back changes a screen', async () => {
     const runWalk = (pick: <T>(options: readonly T[]) => T) => {
       const store = createTourStore(tour, [getFirstScreen(tour)]);
       const seen = new Map<string, unknown>();
@@ -297,6 +297,6 @@ export function testTour<W extends WorldTypes>(tour: Tour, claims: Claims<W>): v
       const { path } = store.getState();
       expect(replayChoices(tour, getChoices(path)).map(getLook)).toEqual(path.map(getLook));
     };
-    fc.assert(fc.property(arbitraryPicker, runWalk), { numRuns: Math.ceil(WALK_COUNT / 4), endOnFailure: true });
+    await fc.assert(fc.property(arbitraryPicker, runWalk), { numRuns: Math.ceil(WALK_COUNT / 4), endOnFailure: true });
   });
 }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Command, Json, Micros, WorldView } from '#engine/simulation/kernel/types.ts';
 import { getSideScenario, mergeScripts } from '#engine/simulation/scenarios/compare.ts';
 import { getSliderMax } from '#engine/simulation/scenarios/parameters.ts';

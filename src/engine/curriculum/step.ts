@@ -197,12 +197,7 @@ export type FixStep<Id extends string = string> = PlayedStep<Id> & { readonly ki
  * A workshop passes its world's preset ids as `Id`, so that a misspelt one fails `tsc`.
  */
 export type Step<Id extends string = string> =
-  | ReadStep<Id>
-  | AskStep<Id>
-  | CodeStep<Id>
-  | ProgramStep<Id>
-  | RunStep<Id>
-  | FixStep<Id>;
+  ReadStep<Id> | AskStep<Id> | CodeStep<Id> | ProgramStep<Id> | RunStep<Id> | FixStep<Id>;
 
 export const isPlayed = (step: Step): step is RunStep | FixStep => step.kind === 'run' || step.kind === 'fix';
 

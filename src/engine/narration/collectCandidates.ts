@@ -117,7 +117,7 @@ export function collectCandidates(
   let open: { readonly index: number; readonly holds: () => boolean }[] = [];
   let position = 0;
   const untilMicros = msToMicros(scenario.untilMs);
-  for (let nowMicros = fromMicros; nowMicros <= untilMicros; ) {
+  for (let nowMicros = fromMicros; nowMicros <= untilMicros;) {
     simulation.runUntil(nowMicros);
     const from = position;
     while (position < entries.length && entries[position]!.atMicros <= nowMicros) run.addEntry(entries[position++]!);

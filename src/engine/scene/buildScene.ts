@@ -43,8 +43,7 @@ export { getSpritePosition } from './traffic.ts';
 
 /** The selected node or job. */
 type SceneSelection =
-  | { readonly kind: 'address'; readonly id: Address }
-  | { readonly kind: 'item'; readonly id: number };
+  { readonly kind: 'address'; readonly id: Address } | { readonly kind: 'item'; readonly id: number };
 
 /** A scene's inputs other than the run. Nothing is retained between calls. */
 export type SceneOptions = {

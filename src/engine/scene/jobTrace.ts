@@ -4,14 +4,7 @@ import type { Tone } from './scene.ts';
 
 /** `accepted`: a cluster without workers has confirmed the job, and does nothing more with it. */
 export type EndingKind =
-  | 'done'
-  | 'accepted'
-  | 'unconfirmed'
-  | 'deadLettered'
-  | 'lost'
-  | 'rejected'
-  | 'timedOut'
-  | 'failed';
+  'done' | 'accepted' | 'unconfirmed' | 'deadLettered' | 'lost' | 'rejected' | 'timedOut' | 'failed';
 
 /** The id and time of a trace entry. Entries share timestamps, so only ids order them. */
 export type EntryPosition = { readonly id: number; readonly atMicros: Micros };

@@ -3,15 +3,7 @@ import type { CardSubject } from '../simulation/scenarios/cardSubject.ts';
 import type { Box, Point, Size } from './parts/box.ts';
 
 export type Tone =
-  | 'active'
-  | 'working'
-  | 'suspect'
-  | 'failed'
-  | 'delayed'
-  | 'duplicate'
-  | 'waiting'
-  | 'neutral'
-  | 'soft';
+  'active' | 'working' | 'suspect' | 'failed' | 'delayed' | 'duplicate' | 'waiting' | 'neutral' | 'soft';
 
 export type Style = { readonly [name: string]: string | number };
 

@@ -7,8 +7,7 @@ import type { SceneNode } from './scene.ts';
 /* The processes and links that a click or a swipe hits. `hitTest.ts` finds messages and jobs. */
 
 export type ToolTarget =
-  | { readonly kind: 'process'; readonly address: Address }
-  | { readonly kind: 'link'; readonly link: DrawnLink };
+  { readonly kind: 'process'; readonly address: Address } | { readonly kind: 'link'; readonly link: DrawnLink };
 
 /** How far from a process and from a link a click still counts, in pixels. A finger misses, and means the process. */
 const REACH_PX = {

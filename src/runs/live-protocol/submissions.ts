@@ -108,7 +108,7 @@ function limitSize(submission: Submission): Submission {
     limited = { ...limited, results: limited.results.filter((result) => result !== longest) };
   }
   // Halving keeps the cost of an oversized message low.
-  for (let bets = Object.entries(limited.bets); bets.length > 0 && !fits(limited); ) {
+  for (let bets = Object.entries(limited.bets); bets.length > 0 && !fits(limited);) {
     bets = bets.slice(Math.ceil(bets.length / 2));
     limited = { ...limited, bets: Object.fromEntries(bets) };
   }

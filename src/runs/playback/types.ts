@@ -67,8 +67,7 @@ export type TimelineMark = {
 export type DisabledMark = Pick<TimelineMark, 'atMicros' | 'command' | 'own'> & { readonly place: number };
 
 export type Selection =
-  | { readonly kind: 'address'; readonly id: string }
-  | { readonly kind: 'item'; readonly id: number };
+  { readonly kind: 'address'; readonly id: string } | { readonly kind: 'item'; readonly id: number };
 
 /** A waiting button that has been pressed, and has yet to issue its command. */
 export type ArmedButton = {

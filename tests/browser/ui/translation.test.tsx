@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Fragment, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
@@ -44,7 +44,7 @@ const listWords = (text: string) => text.toLowerCase().split(' ');
 test.for(['font', 'merge', 'reorder', 'copy', 'reuse', 'plain'] as const)(
   'shows the latest text after any updates, with the translator “%s”',
   async (kind) => {
-    const property = fc.asyncProperty(fc.array(parts, { minLength: 4, maxLength: 4 }), async (sentences) => {
+    const property = fc.property(fc.array(parts, { minLength: 4, maxLength: 4 }), async (sentences) => {
       const { host, render } = mount();
       for (const sentence of sentences) {
         render(

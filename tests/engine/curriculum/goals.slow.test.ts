@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Goal } from '#engine/curriculum/goal.ts';
 import type { Command } from '#engine/simulation/kernel/types.ts';
@@ -153,13 +153,13 @@ describe.each(goals)('the goal of $name', ({ name, step, goal, verdict }) => {
     expect((shown.atMicros - met.atMicros) / preset.speed).toBeLessThanOrEqual(5_000_000);
   });
 
-  it('allows whatever its controls add, and an enabled control always has an effect', () => {
+  it('allows whatever its controls add, and an enabled control always has an effect', async () => {
     const property = fc.property(arbitraryPresses(world, goal, start), (presses) => {
       const { scenario, missed } = pressControls(step.preset, goal, presses);
       expect(isGoalAttempt(goal, start, scenario)).toBe(true);
       expect(missed).toEqual([]);
     });
-    fc.assert(property, { numRuns: RANDOM_ATTEMPTS });
+    await fc.assert(property, { numRuns: RANDOM_ATTEMPTS });
   });
 
   it('has text that is true of every attempt', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type InlineNode, markupToPlainText, parseMarkup } from '#engine/curriculum/markup.ts';
 
@@ -51,12 +51,12 @@ test.each(['2 * 3 * 4', 'a ** b', '{ x }', '[not a link]', 'f(x)[1]', '-5 degree
   },
 );
 
-test('loses no characters of any input', () => {
+test('loses no characters of any input', async () => {
   const marks = fc.array(
     fc.constantFrom('*', '**', '`', '[', ']', '(', ')', '{', '}', 'a', ' ', 'b c', '[a](b)', '{a.b}', '- '),
     { maxLength: 30 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(
       marks.map((some) => some.join('')),
       (text) => {

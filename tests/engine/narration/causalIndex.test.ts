@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { CausalIndex } from '#engine/narration/causalIndex.ts';
 
-test('finds what a scan of the indexed entries finds, although ids have gaps', () => {
+test('finds what a scan of the indexed entries finds, although ids have gaps', async () => {
   const entry = fc.record({ id: fc.integer({ min: 1, max: 40 }), causeId: fc.nat(40) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uniqueArray(entry, { selector: ({ id }) => id, maxLength: 30 }), fc.nat(5), (unsorted, cut) => {
       const entries = unsorted.toSorted((a, b) => a.id - b.id);
       const indexed = entries.slice(0, Math.max(0, entries.length - cut));

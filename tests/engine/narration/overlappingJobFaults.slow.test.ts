@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { WhySubject } from '#engine/narration/why.ts';
 import { plainText } from '#engine/narration/wording.ts';
@@ -87,8 +87,8 @@ describe('streams', () => {
 
 test.each(['work-queue', 'distribution', 'streams'] as const)(
   '%s: under overlapping faults, every harm has a true answer, and nearly every answer names one of the faults',
-  (worldId) => {
-    const answers = fc.sample(arbitraryIncident(worldId), lawOptions(30)).flatMap(({ scenario, faults }) => {
+  async (worldId) => {
+    const answers = (await fc.sample(arbitraryIncident(worldId), lawOptions(30))).flatMap(({ scenario, faults }) => {
       const run = recordHistory(scenario);
       const now = runUpTo(scenario, run.recorded.world, run.untilMicros);
       return findHarms(run).map(({ about }) => {

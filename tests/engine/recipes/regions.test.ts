@@ -68,19 +68,24 @@ test('the project hides no warning, and no code, from the compiler', () => {
   expect(readAll('csharp/recipes', '.cs')).not.toMatch(/#(pragma|nullable|if)\b|SuppressMessage/);
 });
 
-describe('a label names the pinned version', () => {
-  const PACKAGES: { readonly [product: string]: string } = {
-    'EF Core': 'Microsoft.EntityFrameworkCore.Relational',
-    Polly: 'Polly.Core',
-    YARP: 'Yarp.ReverseProxy',
-  };
-  const mentions = [...new Set(blocks.map(({ check }) => check.text))]
-    .flatMap((text) => [...text.matchAll(/(EF Core|\S+) (\d[\d.]*)/g)])
-    .map(([, product = '', version]) => ({ product, version }))
-    .filter(({ product }) => product !== 'PostgreSQL');
+describe('a label names the version that was checked', () => {
+  const listMentions = (isCompiled: boolean) =>
+    [
+      ...new Set(
+        blocks.filter(({ check }) => (check.mark === 'compiled') === isCompiled).map(({ check }) => check.text),
+      ),
+    ]
+      .flatMap((text) => [...text.matchAll(/(EF Core|\S+) (\d[\d.]*)/g)])
+      .map(([, product = '', version]) => ({ product, version }))
+      .filter(({ product }) => product !== 'PostgreSQL');
 
-  test.each(mentions)('$product $version', ({ product, version }) => {
-    const prefix = product === '.NET' ? '<TargetFramework>net' : `"${PACKAGES[product] ?? product}" Version="`;
-    expect(project).toContain(`${prefix}${version}.`);
+  test.each(listMentions(true))('the project compiles with $product $version', ({ product, version }) => {
+    const name = product === 'EF Core' ? 'Microsoft.EntityFrameworkCore.Relational' : product;
+    expect(project).toContain(`"${name}" Version="${version}.`);
+  });
+
+  test.each(listMentions(false))('the checks that were made once list $product $version', ({ product, version }) => {
+    const name = product === 'Microsoft.Extensions.Http.Resilience' ? 'dotnet/extensions' : product;
+    expect(readFileSync('src/engine/recipes/README.md', 'utf8')).toContain(`${name} ${version}.`);
   });
 });

@@ -4,7 +4,7 @@ import { getPreset, getTexts, LAPTOP, runTo } from './support.ts';
 
 test('a countdown’s text changes exactly at its ticks, which end at the deadline', () => {
   const deadline = 12_345_678;
-  for (let now = 0; now < deadline; ) {
+  for (let now = 0; now < deadline;) {
     const tick = getCountdownTickMicros(deadline, now);
     expect(formatTimeLeft(deadline, tick - 1)).toBe(formatTimeLeft(deadline, now));
     expect(formatTimeLeft(deadline, tick)).not.toBe(formatTimeLeft(deadline, now));

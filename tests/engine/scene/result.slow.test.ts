@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { drawResult, type ResultDrawing } from '#engine/scene/result/drawResult.ts';
 import type { Evidence } from '#engine/scene/result/evidence.ts';
@@ -68,7 +68,7 @@ for (const worldId of Object.keys(worldLoaders)) {
       drawLegibly({ ...still, evidence: undefined, isDecided: false });
     });
 
-    it.each(goals)('$name stays legible after random presses, and highlights a win', (source) => {
+    it.each(goals)('$name stays legible after random presses, and highlights a win', async (source) => {
       const press = fc.record({ button: fc.nat(3), share: fc.integer({ min: 0, max: 45 }).map((n) => n / 100) });
       let wins = 0;
       const checkRun = (scenario: Scenario) => {
@@ -85,7 +85,7 @@ for (const worldId of Object.keys(worldLoaders)) {
       };
       const presses = fc.array(press, { minLength: 1, maxLength: 8, size: 'max' });
       const { scenario: start, goal } = source;
-      fc.assert(
+      await fc.assert(
         fc.property(presses, (some) =>
           checkRun(goal.isTuned ? tuneByPresses(start, goal, some) : addPresses(start, some)),
         ),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { overlap } from '#engine/scene/parts/box.ts';
 import { estimateTextWidth } from '#engine/scene/parts/text.ts';
@@ -60,8 +60,8 @@ const processes = fc
   ]);
 
 describe('lanes', () => {
-  it('stay inside the diagram, without overlapping lanes or names', () => {
-    fc.assert(
+  it('stay inside the diagram, without overlapping lanes or names', async () => {
+    await fc.assert(
       fc.property(viewport, processes, (given, addresses) => {
         const { size, insets, axis } = given;
         const lanes = layoutLanes(addresses, given, axis, { getName: laneDescriptions['work-queue']!.shortName });
@@ -147,8 +147,8 @@ describe('a time window', () => {
     expect(toMicros).toBeGreaterThan(fromMicros);
   };
 
-  it('stays within the run, and zooms around the pointer', () => {
-    fc.assert(
+  it('stays within the run, and zooms around the pointer', async () => {
+    await fc.assert(
       fc.property(
         window,
         fc.double({ min: 0.1, max: 8, noNaN: true }),
@@ -179,8 +179,8 @@ describe('a time window', () => {
     }
   });
 
-  it('follows the playhead, and has distinct tick labels', () => {
-    fc.assert(
+  it('follows the playhead, and has distinct tick labels', async () => {
+    await fc.assert(
       fc.property(window, fc.integer({ min: 0, max: untilMicros }), fc.boolean(), (one, view, follows) => {
         const next = scrollToPlayhead(one, view, untilMicros, { follows });
         isWithin(next);

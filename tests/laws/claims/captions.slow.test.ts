@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { findSilentInstants } from '#engine/narration/silentChanges.ts';
 import { msToMicros } from '#engine/simulation/kernel/time.ts';
@@ -15,9 +15,9 @@ import { findFalseCaptions } from './findFalseCaptions.ts';
 import { arbitraryUserRun } from './userRuns.ts';
 
 describe.each(Object.keys(explanationsByWorld))('under random actions in %s', (id) => {
-  test('the caption on screen is true at every instant, and each action is answered at once', () => {
+  test('the caption on screen is true at every instant, and each action is answered at once', async () => {
     const world = getWorld(id)!;
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryUserRun(world), fc.constantFrom(0.5, 1, 1, 5), fc.boolean(), (scenario, factor, isAuto) => {
         const { captions } = narrate(scenario, world, { speed: scenario.speed * factor, isAuto });
         expect(findFalseCaptions(scenario, captions)).toEqual([]);

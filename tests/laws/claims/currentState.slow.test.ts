@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { catalogue } from '#worlds/registry/library.ts';
 import { getWorld, worlds } from '#worlds/registry/worlds.ts';
@@ -15,8 +15,8 @@ describe.each(worlds.map(({ id }) => id))('statements about the current state in
     expect(used.filter((one) => one !== undefined && !known.includes(one))).toEqual([]);
   });
 
-  test('are true after each event, under random user actions', () => {
-    fc.assert(
+  test('are true after each event, under random user actions', async () => {
+    await fc.assert(
       fc.property(arbitraryUserRun(getWorld(id)!), (scenario) => {
         expect(findFalseStatements(scenario)).toEqual([]);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Fold, Micros } from '#engine/simulation/kernel/types.ts';
 import type { Metric } from '#engine/simulation/metrics/metric.ts';
@@ -49,9 +49,9 @@ function finishSeek(session: Session): void {
 }
 
 describe.each(worlds.map(({ id }) => id))('after any sequence of playback operations, the page of %s', (id) => {
-  test('shows the same as for a straight run to that time', () => {
+  test('shows the same as for a straight run to that time', async () => {
     const others = catalogue.presets.filter(({ compare }) => compare === undefined);
-    fc.assert(
+    await fc.assert(
       fc.property(
         arbitraryUserRun(getWorld(id)!),
         fc.array(arbitraryOperation, { minLength: 4, maxLength: 12 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type CaptionWindow, getCaptionWindows, joinWindows } from '#engine/narration/captionWindow.ts';
 import type { Caption } from '#engine/narration/types.ts';
@@ -27,7 +27,7 @@ function narrateWindow(narrator: WindowNarrator, scenario: Scenario, window: Cap
 function narrateRun(scenario: Scenario, speed: number): readonly Caption[] {
   const narrator = createNarrator(scenario);
   let captions: readonly Caption[] = [];
-  for (let ms = scenario.opensAtMs ?? 0; ms < scenario.untilMs; ) {
+  for (let ms = scenario.opensAtMs ?? 0; ms < scenario.untilMs;) {
     const window = getWindowAt(scenario, ms, speed);
     captions = joinWindows(captions, narrateWindow(narrator, scenario, window), speed);
     ms = microsToMs(window.toMicros);
@@ -41,8 +41,8 @@ function narrateRun(scenario: Scenario, speed: number): readonly Caption[] {
 describe.each(SETUP_IDS)('under random playground actions in %s', (id) => {
   const play = createPlaygroundPlayer(id);
 
-  test('every caption is true while it is on screen, each fault is answered at once, and no setting is repeated', () => {
-    fc.assert(
+  test('every caption is true while it is on screen, each fault is answered at once, and no setting is repeated', async () => {
+    await fc.assert(
       fc.property(arbitraryPlaygroundSteps, fc.constantFrom(0.5, 1, 1, 5), (steps, factor) => {
         const { scenario } = play(steps).getState();
         const captions = narrateRun(scenario, scenario.speed * factor);
@@ -62,8 +62,8 @@ describe.each(SETUP_IDS)('under random playground actions in %s', (id) => {
     expect(narrateRun(scenario, scenario.speed)).toEqual([]);
   });
 
-  test('a window has the same captions after actions, Undo and rewinds as in a fresh narrator', () => {
-    fc.assert(
+  test('a window has the same captions after actions, Undo and rewinds as in a fresh narrator', async () => {
+    await fc.assert(
       fc.property(arbitraryPlaygroundSteps, (steps) => {
         const { scenario } = play(steps).getState();
         const { script } = scenario;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Command, WorldView } from '#engine/simulation/kernel/types.ts';
 import { getSettingCommands, listOtherSettings } from '#engine/simulation/scenarios/fixRows.ts';
 import { readSlider } from '#engine/simulation/scenarios/sliders.ts';

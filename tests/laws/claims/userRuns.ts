@@ -1,4 +1,4 @@
-import type fc from 'fast-check';
+import type * as fc from 'fast-check';
 import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
 import { arbitraryUserInteraction, playUserInteraction } from '../../support/userInteractions.ts';
 import { getLibrarySides } from './verdicts/eitherSide.ts';

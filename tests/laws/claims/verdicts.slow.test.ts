@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { getWorld, worlds } from '#worlds/registry/worlds.ts';
@@ -58,8 +58,8 @@ describe.each(worlds.map(({ id }) => id))('the invariant verdicts of %s', (id) =
     expect(Object.keys(ORACLES[id]!).toSorted()).toEqual(world.checkers.map((checker) => checker.id).toSorted());
   });
 
-  test('match the oracles after each event, under random user actions', () => {
-    fc.assert(
+  test('match the oracles after each event, under random user actions', async () => {
+    await fc.assert(
       fc.property(arbitraryUserRunOfAnySide(world), (scenario) => {
         expect(findDisagreements(scenario)).toEqual([]);
       }),
@@ -76,8 +76,8 @@ test.each([
   ['Raft lacks some of its rules', raftWithoutRules, 12],
   ['Raft has few faults that last long', raftWithLongFaults, 10],
   ['a consumer group has many faults', arbitraryStreamsChaos(), 25],
-])('the verdicts match the oracles when %s', (_, runs, count) => {
-  fc.assert(
+])('the verdicts match the oracles when %s', async (_, runs, count) => {
+  await fc.assert(
     fc.property(runs, (scenario) => {
       expect(findDisagreements(scenario)).toEqual([]);
     }),

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
 import { resolveSiteUrl } from '#cli/input.ts';
 import { readLink } from '#engine/simulation/scenarios/link.ts';
@@ -137,14 +137,14 @@ describe.each(LINKS.map((link) => [link.slice(0, 90), link] as const))('%s', (_,
   });
 });
 
-test('a released link survives tracking parameters, re-encoding and trailing punctuation combined', () => {
+test('a released link survives tracking parameters, re-encoding and trailing punctuation combined', async () => {
   const one = (forms: typeof MANGLINGS) =>
     fc.option(fc.constantFrom(...forms.map(([, mangle]) => mangle)), { nil: String });
   const kinds = [/^[&?]\w+=[^.]*$/, /encoded|lines|middle/, /^.*"$/].map((kind) =>
     one(MANGLINGS.filter(([what]) => kind.test(what))),
   );
-  fc.assert(
-    fc.property(fc.constantFrom(...released), ...kinds, (link, ...forms) => {
+  await fc.assert(
+    fc.property(fc.constantFrom(...released), fc.tuple(...kinds), (link, forms) => {
       const sent = forms.reduce((url, mangle) => mangle(url), SITE + link);
       expect([openInCli(sent), openInPage(sent)]).toEqual([parseScenario(link), parseScenario(link)]);
     }),

@@ -1,5 +1,5 @@
 import { File } from 'node:buffer';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 
 /*
@@ -94,7 +94,7 @@ test('every text that was run or saved can still be reached', async () => {
   });
 
   const steps = fc.array(step, { minLength: 10, maxLength: 30 });
-  const property = fc.asyncProperty(fc.boolean(), steps, async (hasReleasedWork, steps) => {
+  const property = fc.property(fc.boolean(), steps, async (hasReleasedWork, steps) => {
     quota = Number.POSITIVE_INFINITY;
     localStorage.clear();
     /** `exact` has run. The others may have been typed on since, so a text that starts with one counts too. */

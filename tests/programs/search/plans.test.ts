@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { search } from '#worlds/raft/teaching/program/server/search/search.ts';
 
@@ -54,13 +54,13 @@ describe('checkPlan', () => {
     expect(search.checkPlan(plan)).toMatchObject({ ok: false, problem: { where } });
   });
 
-  test('never throws, whichever part is replaced', () => {
+  test('never throws, whichever part is replaced', async () => {
     const mangled = fc.jsonValue().chain((value) =>
       fc.constantFrom(value, withMoves(value), withMoves({ do: value }), withMoves({ do: 'isolate', servers: value }), {
         ...withMoves({ do: 'crash', servers: [1] }),
         settings: { ...SETTINGS, servers: value },
       }),
     );
-    fc.assert(fc.property(mangled, (plan) => typeof search.checkPlan(plan).ok === 'boolean'));
+    await fc.assert(fc.property(mangled, (plan) => typeof search.checkPlan(plan).ok === 'boolean'));
   });
 });

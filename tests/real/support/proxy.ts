@@ -9,7 +9,7 @@ export function startProxy(scope: Scope, targetPort: number, decide: (packet: Pa
   function forward(from: Socket, to: Socket, client: Socket) {
     // `close` follows every error.
     from.on('error', () => {}).on('close', () => setTimeout(() => to.end()));
-    from.on('data', (data) => {
+    from.on('data', (data: Buffer) => {
       const decision = decide({ data, client, isReply: to === client });
       if (decision === 'close') from.destroy();
       else if (decision !== 'drop') setTimeout(() => to.write(data), decision);

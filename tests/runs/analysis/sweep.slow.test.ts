@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
 import type { Checked, Scenario } from '#engine/simulation/scenarios/types.ts';
@@ -38,8 +38,8 @@ describe('planSweep', () => {
     ]);
   });
 
-  test('concatenated shards equal the whole sweep', () => {
-    fc.assert(
+  test('concatenated shards equal the whole sweep', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 12 }), fc.integer({ min: 1, max: 30 }), (of, last) => {
         const options = { seeds: { first: 1, last }, vary: [{ name: 'bells', values: [1, 2, 3] }] };
         const whole = unwrap(plan(options)).jobs;

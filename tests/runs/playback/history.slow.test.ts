@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createSimulation } from '#engine/simulation/kernel/simulation.ts';
 import { msToMicros } from '#engine/simulation/kernel/time.ts';
@@ -55,8 +55,8 @@ const snapshot = (moment: Parameters<typeof captureRunState>[0]): unknown => cap
 const freshSnapshot = (scenario: Scenario, micros: number): unknown => snapshot(freshRun(tokenWorld, scenario, micros));
 
 describe('history', () => {
-  it('matches a fresh run at any time, queried in any order', () => {
-    fc.assert(
+  it('matches a fresh run at any time, queried in any order', async () => {
+    await fc.assert(
       fc.property(
         script,
         fc.integer({ min: 1, max: 60 }),
@@ -94,8 +94,8 @@ describe('history', () => {
     }
   });
 
-  it('still matches after branching', () => {
-    fc.assert(
+  it('still matches after branching', async () => {
+    await fc.assert(
       fc.property(script, script, atMs, fc.integer({ min: 1, max: 40 }), atMs, (first, second, cut, spacing, look) => {
         const before = first.filter((entry) => entry.atMs < cut);
         const one = tokenScenario({ script: first });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { invariant } from '#engine/simulation/kernel/invariant.ts';
 import { msToMicros } from '#engine/simulation/kernel/time.ts';
@@ -53,7 +53,7 @@ function playThrough(session: Session, frame: () => number): void {
 }
 
 describe('a session’s run', () => {
-  it('equals the run of its exported scenario, after any sequence of user actions', () => {
+  it('equals the run of its exported scenario, after any sequence of user actions', async () => {
     const command: fc.Arbitrary<Command> = fc.oneof(
       fc.record({
         do: fc.constantFrom('crash', 'restart', 'pause', 'resume'),
@@ -78,7 +78,7 @@ describe('a session’s run', () => {
       fc.record({ what: fc.constantFrom('swap', 'restart', 'live', 'extendRun') }),
     );
     let brinks = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(move, { minLength: 3, maxLength: 14 }), (moves) => {
         const session = createTokenSession({
           untilMs: 200,

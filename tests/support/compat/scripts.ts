@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Identifier } from '@mdn/browser-compat-data';
-import { API, type Project, type Symbol as TypeScriptSymbol } from 'typescript/unstable/sync';
+import { API, type Project, type Symbol as TypeScriptSymbol } from 'typescript/sync';
 import { type Node, parse, walk } from '../syntax.ts';
 import { checkCssInString } from './css.ts';
 import { compatData, type Finding, findBrowsersWithout, getSubfeatures } from './data.ts';
@@ -111,7 +111,7 @@ function isListening(call: Node): boolean {
 export function checkScripts(files: readonly string[]): Finding[] {
   const api = new API({ cwd: process.cwd() });
   try {
-    const project = api.updateSnapshot({ openProjects: [resolve('tsconfig.json')] }).getProjects()[0]!;
+    const project = api.createSnapshot({ openProjects: [resolve('tsconfig.json')] }).getProjects()[0]!;
     const secureNames = findSecureContextNames(project);
     return files.flatMap((file) => checkFile(project, file, secureNames));
   } finally {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { draw } from '#engine/simulation/kernel/random.ts';
 import { listOtherSettings } from '#engine/simulation/scenarios/fixRows.ts';
 import { viewingToMicros } from '#runs/playback/playground.ts';

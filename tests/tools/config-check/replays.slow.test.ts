@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
 import { linkClass, readLink, writeLink } from '#engine/simulation/scenarios/link.ts';
@@ -230,7 +230,7 @@ describe('on both sides of each threshold', () => {
   });
 });
 
-test('a consumer without a finding, and with nothing tight, replays cleanly', () => {
+test('a consumer without a finding, and with nothing tight, replays cleanly', async () => {
   const cooperative = { assignor: 'cooperativeSticky' };
   const failing = {
     'rebalance-loop': createInput('kafka-java', {}, 1_000),
@@ -253,7 +253,7 @@ test('a consumer without a finding, and with nothing tight, replays cleanly', ()
     for (const [id, example] of Object.entries(failing))
       expect(play(createReplay(id, input, example)), id).toSatisfy(isClean(id));
   });
-  fc.assert(property, { seed: 1, numRuns: 25 });
+  await fc.assert(property, { seed: 1, numRuns: 25 });
 });
 
 test('Spring’s defaults loop at 1 s a record, and a smaller max-poll-records fixes that', () => {

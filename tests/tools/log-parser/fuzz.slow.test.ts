@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkScenario } from '#engine/simulation/scenarios/schema.ts';
 import { columnRoleLabels, createScenarioFromLog, inferSettings, readLog } from '#tools/log-parser/index.ts';
@@ -40,8 +40,8 @@ const corrupted = fc
     Buffer.concat([file.subarray(0, at), Buffer.from(instead), file.subarray(at + length)]),
   );
 
-test('a corrupted file is parsed or rejected, without throwing', () => {
-  fc.assert(
+test('a corrupted file is parsed or rejected, without throwing', async () => {
+  await fc.assert(
     fc.property(corrupted, (file) => void expectValidResult(file)),
     { numRuns: 500 },
   );
@@ -99,9 +99,9 @@ const choices = fc.option(
   { nil: {}, freq: 1 },
 );
 
-test('a random table is parsed or rejected with any column roles', () => {
+test('a random table is parsed or rejected with any column roles', async () => {
   let taken = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(table, choices, (file, given) => {
       if (expectValidResult(file, given)) taken++;
     }),

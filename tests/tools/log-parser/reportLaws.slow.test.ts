@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { importLog } from '#tools/log-parser/importLog.ts';
 import { FATES, type JobCounts, type LogReport } from '#tools/log-parser/report/logReport.ts';
@@ -61,7 +61,7 @@ describe.each(WRITERS)('in a random history that $name wrote', (writer) => {
   const collectors = COLLECTORS.filter((one) => (one.hasTime || !writer.lacksTimes) && canTellWorkers(writer, one));
   const collector = fc.constantFrom(...collectors);
 
-  test('every job has exactly one fate', () => {
+  test('every job has exactly one fate', async () => {
     const inputs = {
       history: histories,
       collector,
@@ -74,10 +74,10 @@ describe.each(WRITERS)('in a random history that $name wrote', (writer) => {
       const report = readReport(writeLog(history, writer, { ...options, cutMs }));
       expectOneFateEach(report, writer.lacksJobIds ? history.map((attempt) => [attempt]) : groupByJob(history), cutMs);
     });
-    fc.assert(property, { numRuns: 20 });
+    await fc.assert(property, { numRuns: 20 });
   });
 
-  test('every error belongs to a group, even if no attempt owns it', () => {
+  test('every error belongs to a group, even if no attempt owns it', async () => {
     const inputs = { history: histories, collector, noise: fc.array(fc.constantFrom('', ...Object.values(STRAYS))) };
     const property = fc.property(fc.record(inputs), ({ history, ...options }) => {
       const report = readReport(writeLog(history, writer, { ...options, cutMs: NEVER }));
@@ -86,7 +86,7 @@ describe.each(WRITERS)('in a random history that $name wrote', (writer) => {
         expect(countErrors(report, word), word).toBe(written.filter((other) => other === line).length);
       expect(countFailures(report)).toBe(history.filter(({ error }) => error).length);
     });
-    fc.assert(property, { numRuns: 20 });
+    await fc.assert(property, { numRuns: 20 });
   });
 });
 
@@ -120,12 +120,12 @@ const OTHER_FORMATS: { readonly [name: string]: (history: readonly WrittenAttemp
   traces: (history) => JSON.stringify({ resourceSpans: [{ scopeSpans: [{ spans: history.map(toSpan) }] }] }),
 };
 
-test.each(Object.entries(OTHER_FORMATS))('both laws hold for %s', (_, write) => {
+test.each(Object.entries(OTHER_FORMATS))('both laws hold for %s', async (_, write) => {
   const property = fc.property(histories, (history) => {
     const report = readReport(write(history));
     expectOneFateEach(report, groupByJob(history));
     for (const error of new Set(history.flatMap((attempt) => attempt.error ?? [])))
       expect(countErrors(report, error)).toBe(history.filter((attempt) => attempt.error === error).length);
   });
-  fc.assert(property, { numRuns: 30 });
+  await fc.assert(property, { numRuns: 30 });
 });

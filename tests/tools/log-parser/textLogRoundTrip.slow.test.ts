@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readLog } from '#tools/log-parser/readLog.ts';
 import { COLLECTORS } from './writers/collectors.ts';
@@ -6,7 +6,7 @@ import { canTellRunning, canTellWorkers, histories, NOISE, writeLog } from './wr
 import { WRITERS } from './writers/index.ts';
 import type { WrittenAttempt } from './writers/types.ts';
 
-test.each(WRITERS)('reads back a random history that $name wrote', (writer) => {
+test.each(WRITERS)('reads back a random history that $name wrote', async (writer) => {
   const collectors = COLLECTORS.filter((one) => (one.hasTime || !writer.lacksTimes) && canTellWorkers(writer, one));
   const inputs = fc.record({
     history: histories,
@@ -49,5 +49,5 @@ test.each(WRITERS)('reads back a random history that $name wrote', (writer) => {
       if (error && !writer.lacksErrors) expect(attempt.error).toContain(error);
     }
   });
-  fc.assert(property, { numRuns: 30 });
+  await fc.assert(property, { numRuns: 30 });
 });

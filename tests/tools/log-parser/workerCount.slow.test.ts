@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { expectReplayMatchesLog } from '../../support/logReplay.ts';
 import { at, parse } from './parsedLog.ts';
@@ -105,7 +105,7 @@ const randomAttempts = fc.array(
   { minLength: 1, maxLength: 30 },
 );
 
-test('the workers are the most attempts that run at once', () => {
+test('the workers are the most attempts that run at once', async () => {
   const property = fc.property(randomAttempts, (plans) => {
     const attempts = plans.map(({ thread, start, length }, index) => {
       const startMs = start * 100 + 1;
@@ -114,17 +114,17 @@ test('the workers are the most attempts that run at once', () => {
     const countAt = (ms: number) => attempts.filter(({ startMs, endMs }) => startMs <= ms && ms < endMs).length;
     expectWorkers(toThreadTable(attempts), Math.max(...attempts.map(({ startMs }) => countAt(startMs))));
   });
-  fc.assert(property, { numRuns: 100 });
+  await fc.assert(property, { numRuns: 100 });
 });
 
-test('merged threads replay exactly, with rounded times, repeated ids and missing ends', () => {
+test('merged threads replay exactly, with rounded times, repeated ids and missing ends', async () => {
   const property = fc.property(randomAttempts, fc.constantFrom(100, 1_000), (plans, unitMs) => {
     const rows = plans.map(({ thread, job, start, length, isOpen }, index) =>
       [job, `t${thread}`, at(start * unitMs), isOpen === 5 && index > 0 ? '' : length * 300 + 50].join(),
     );
     expectReplayMatchesLog(parse(['job,worker,started,duration_ms', ...rows].join('\n')).log);
   });
-  fc.assert(property, { numRuns: 100 });
+  await fc.assert(property, { numRuns: 100 });
 });
 
 test('a lost attempt that rounding has delayed doesn’t crash its worker before the previous one has ended', () => {
@@ -181,7 +181,7 @@ test.each([
   expectWorkers(write(inSequence(starts.map((startMs) => [startMs, startMs + 1_000]))), 2);
 });
 
-test('whole seconds never add a worker to a log whose jobs take turns', () => {
+test('whole seconds never add a worker to a log whose jobs take turns', async () => {
   const turns = fc.array(fc.tuple(fc.nat(900), fc.integer({ min: 1, max: 1_500 })), { minLength: 1, maxLength: 20 });
   const property = fc.property(turns, (plans) => {
     let nowMs = 0;
@@ -192,5 +192,5 @@ test('whole seconds never add a worker to a log whose jobs take turns', () => {
     const lines = plans.flatMap(([gapMs, workMs]) => [`${advance(gapMs)} -`, `${advance(workMs)} - ${workMs}`]);
     expectWorkers(toLaravel(lines), 1);
   });
-  fc.assert(property, { numRuns: 200 });
+  await fc.assert(property, { numRuns: 200 });
 });

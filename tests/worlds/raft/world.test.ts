@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
 import type { Json } from '#engine/simulation/kernel/types.ts';
 import { countProcesses, isAddress, isRole } from '#engine/simulation/scenarios/addresses.ts';
@@ -56,12 +56,12 @@ describe('a start state', () => {
     expect(check(start)).toContain(part);
   });
 
-  test('every accepted start state boots', () => {
+  test('every accepted start state boots', async () => {
     const terms = fc.array(fc.integer({ min: 1, max: 9 }), { maxLength: 8 }).map((all) => all.sort((a, b) => a - b));
     const start = fc.dictionary(fc.constantFrom('server-1', 'server-5'), terms).map((logs) => ({
       logs: Object.fromEntries(Object.entries(logs).map(([server, log]) => [server, log.join(' ')])),
     }));
-    fc.assert(
+    await fc.assert(
       fc.property(start, (given) => {
         expect(check(given)).toBeUndefined();
         new CheckedRun({ ...bare, start: given }).runUntil(30);

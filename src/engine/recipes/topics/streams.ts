@@ -3,7 +3,7 @@ import { getRegion } from '../getRegion.ts';
 import type { Recipes } from '../recipe.ts';
 import { DOTNET, TECH_STACKS } from '../techStack.ts';
 
-const EVENT_HUBS = compiled('Azure.Messaging.EventHubs.Processor 5.6');
+const EVENT_HUBS = compiled('Azure.Messaging.EventHubs.Processor 5.12');
 
 export const streamRecipes = {
   'commit-after': {
@@ -39,7 +39,7 @@ spring.kafka.listener.ack-mode=record`,
       {
         stacks: DOTNET,
         label: 'Confluent.Kafka',
-        check: compiled('Confluent.Kafka 2.15'),
+        check: compiled('Confluent.Kafka 2.16'),
         language: 'csharp',
         code: getRegion('max-poll'),
         trap: '`Consume` returns one record, so there is no batch to shrink. `MaxPollRecords` is only for share consumers. The interval must be at least the session timeout.',
@@ -228,7 +228,7 @@ WHERE offsets.last_offset < excluded.last_offset;`,
       {
         stacks: ['azure'],
         label: 'EF Core',
-        check: compiled('EF Core 10'),
+        check: compiled('EF Core 11'),
         language: 'csharp',
         code: getRegion('offsets-in-storage-ef-core'),
         excerpts: [

@@ -9,8 +9,7 @@ const DRAWS_PER_MESSAGE = 16;
 
 /** What the network does to a message: drop it, or deliver one or two copies, each with its own delay. */
 export type DeliveryOutcome =
-  | { readonly dropped: DropReason; readonly rule?: string }
-  | { readonly delaysMicros: readonly Micros[] };
+  { readonly dropped: DropReason; readonly rule?: string } | { readonly delaysMicros: readonly Micros[] };
 
 /** The first rule that blocks messages from `from` to `to`, if any. */
 export function findBlockingRule(rules: readonly Rule[], from: Address, to: Address): Rule | undefined {

@@ -5,13 +5,7 @@ import type { Address, Command, Fields, Message, Micros, Parameters } from './va
 export const SCRIPT_ADDRESS: Address = 'script';
 
 export type DropReason =
-  | 'partitioned'
-  | 'cut'
-  | 'lost'
-  | 'cutWhileInFlight'
-  | 'recipientDown'
-  | 'noSuchRecipient'
-  | 'byHand';
+  'partitioned' | 'cut' | 'lost' | 'cutWhileInFlight' | 'recipientDown' | 'noSuchRecipient' | 'byHand';
 
 type NoData = Readonly<Record<never, never>>;
 

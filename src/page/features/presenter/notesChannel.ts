@@ -22,8 +22,7 @@ const getChannelName = (id: string) => `lockstep.projected.${id}`;
 /** The channel on which disconnected notes look for a projecting tab. */
 const DISCOVERY_CHANNEL = 'lockstep.projected';
 type DiscoveryMessage =
-  | { readonly do: 'who'; readonly lesson: string | undefined }
-  | { readonly do: 'here'; readonly tab: string };
+  { readonly do: 'who'; readonly lesson: string | undefined } | { readonly do: 'here'; readonly tab: string };
 /** Long enough for a tab to reload. */
 const RELOAD_GRACE_MS = 3_000;
 

@@ -34,7 +34,7 @@ export function embedLinkInPng(png: Uint8Array, url: string): Uint8Array<ArrayBu
 export function extractLinkFromPng(png: Uint8Array): string | undefined {
   if (!isPng(png)) return undefined;
   const view = new DataView(png.buffer, png.byteOffset, png.byteLength);
-  for (let offset = SIGNATURE.length; offset + 12 <= png.length; ) {
+  for (let offset = SIGNATURE.length; offset + 12 <= png.length;) {
     const length = view.getUint32(offset);
     if (view.getUint32(offset + 4) === TEXT_CHUNK_TYPE && length <= MAX_CHUNK_BYTES) {
       const text = String.fromCharCode(...png.subarray(offset + 8, offset + 8 + length));

@@ -31,7 +31,7 @@ async function timeStops({ request, isPlayground }: OpenedStory, stops: readonly
   const { session, store, show } = createPlayhead(getSideScenario(request.scenario, 'first'), isPlayground, 0);
   let timed = stops;
   let sliceEndMs = 0;
-  for (let sample = 1; sample <= SAMPLE_COUNT && !signal.aborted && !timed.every(isTimed); ) {
+  for (let sample = 1; sample <= SAMPLE_COUNT && !signal.aborted && !timed.every(isTimed);) {
     if (performance.now() > sliceEndMs) {
       await new Promise((resolve) => setTimeout(resolve));
       sliceEndMs = performance.now() + SLICE_MS;

@@ -71,7 +71,7 @@ export async function shrinkFailure(
     }
   }
 
-  for (let previous: PlanFailure | undefined; previous !== best; ) {
+  for (let previous: PlanFailure | undefined; previous !== best;) {
     previous = best;
     for (let size = best.plan.moves.length >> 1; size > 2; size >>= 1) await dropMoves(size);
     while (await acceptFirst(search.listSimplerSettings(best.plan)));

@@ -86,8 +86,7 @@ export type Pattern = { readonly name?: string | undefined; readonly sentence: s
 
 /** What a level's director does next: it gives a command, or lets the run go on until something is true. */
 export type Direction<W extends WorldTypes = WorldTypes> =
-  | CommandOf<W>
-  | { readonly do?: undefined; readonly forMs: number; readonly until?: () => boolean };
+  CommandOf<W> | { readonly do?: undefined; readonly forMs: number; readonly until?: () => boolean };
 
 /** A rule of the protocol that the learner implements. It replaces an earlier level's rule with the same name. */
 export type ProtocolRule = {

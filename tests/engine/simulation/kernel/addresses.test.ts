@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compareAddresses, createAddress, parseAddress } from '#engine/simulation/kernel/addresses.ts';
 
@@ -10,8 +10,8 @@ const address = fc.oneof(
 );
 
 describe('addresses', () => {
-  it('parse back into their kind and number', () => {
-    fc.assert(
+  it('parse back into their kind and number', async () => {
+    await fc.assert(
       fc.property(kind, number, (k, n) => {
         expect(parseAddress(createAddress(k, n))).toEqual({ kind: k, number: n });
       }),
@@ -42,8 +42,8 @@ describe('addresses', () => {
     expect([...inOrder].sort().sort(compareAddresses)).toEqual(inOrder);
   });
 
-  it('have a total order', () => {
-    fc.assert(
+  it('have a total order', async () => {
+    await fc.assert(
       fc.property(address, address, address, (a, b, c) => {
         expect(compareAddresses(a, b) === 0).toBe(a === b);
         expect(Math.sign(compareAddresses(a, b))).toBe(0 - Math.sign(compareAddresses(b, a)));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type ChunkedVector, createVector, emptyVector } from '#engine/simulation/kernel/chunkedVector.ts';
 import { countNewObjects, reachableFrom } from '../../../support/reachability.ts';
@@ -38,8 +38,8 @@ function expectSame(vector: ChunkedVector<number>, { first, items }: Model, prob
 }
 
 describe('ChunkedVector', () => {
-  it('behaves like an array under any operations, and never mutates earlier versions', () => {
-    fc.assert(
+  it('behaves like an array under any operations, and never mutates earlier versions', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 20 }), fc.nat(), (steps, probe) => {
         const versions: [ChunkedVector<number>, Model][] = [[emptyVector(), { first: 0, items: [] }]];
         let [vector, model] = versions[0]!;
@@ -84,8 +84,8 @@ describe('ChunkedVector', () => {
     expect(later.last).toBe(-1);
   });
 
-  it('finds the absolute index of the first matching item', () => {
-    fc.assert(
+  it('finds the absolute index of the first matching item', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(500), { maxLength: 200 }), fc.nat(220), fc.nat(510), (values, dropped, wanted) => {
         const sorted = values.sort((a, b) => a - b);
         const vector = createVector(sorted).dropFront(dropped);

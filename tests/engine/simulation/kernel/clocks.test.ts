@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   readClock,
@@ -120,8 +120,8 @@ describe('a clock', () => {
     ratePpm: rates,
   });
 
-  it('never lets a timer fire before the clock itself has counted that long', () => {
-    fc.assert(
+  it('never lets a timer fire before the clock itself has counted that long', async () => {
+    await fc.assert(
       fc.property(clocks, fc.nat(1_000_000_000), fc.nat(100_000_000), (clock, sinceAnchor, ownMicros) => {
         const start = clock.anchorMicros + sinceAnchor;
         const due = start + toTrueDuration(clock, ownMicros);
@@ -132,8 +132,8 @@ describe('a clock', () => {
     );
   });
 
-  it('is re-anchored by skew without a jump, and reads exactly what the offset says', () => {
-    fc.assert(
+  it('is re-anchored by skew without a jump, and reads exactly what the offset says', async () => {
+    await fc.assert(
       fc.property(
         clocks,
         fc.nat(1_000_000_000),
@@ -155,8 +155,8 @@ describe('a clock', () => {
     );
   });
 
-  it('converts durations both ways to within one tick', () => {
-    fc.assert(
+  it('converts durations both ways to within one tick', async () => {
+    await fc.assert(
       fc.property(clocks, fc.nat(1_000_000_000), (clock, trueMicros) => {
         const back = toTrueDuration(clock, toLocalDuration(clock, trueMicros));
         const worth = Math.ceil(1_000_000 / clock.ratePpm);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { digestEntry, digestHex, startDigest } from '#engine/simulation/kernel/hash.ts';
 import type { Json, TraceEntry } from '#engine/simulation/kernel/types.ts';
@@ -39,8 +39,8 @@ describe('the digest of a trace', () => {
     expect(hashEntries(started, BASE)).toBe('65c6b0c7d83273b6');
   });
 
-  it('is 16 hexadecimal digits', () => {
-    fc.assert(
+  it('is 16 hexadecimal digits', async () => {
+    await fc.assert(
       fc.property(fc.array(entry, { maxLength: 5 }), (entries) => /^[0-9a-f]{16}$/.test(hashEntries(...entries))),
     );
   });
@@ -64,8 +64,8 @@ describe('the digest of a trace', () => {
     expect(new Set(hexes).size).toBe(hexes.length);
   });
 
-  it('differs exactly when the serialised entries differ', () => {
-    fc.assert(
+  it('differs exactly when the serialised entries differ', async () => {
+    await fc.assert(
       fc.property(entry, entry, (a, b) => {
         const text = (e: TraceEntry) =>
           JSON.stringify([e.id, e.atMicros, e.kind, e.address, e.causeId, sorted(e.data)]);

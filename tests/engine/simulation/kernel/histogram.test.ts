@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { emptyHistogram } from '#engine/simulation/kernel/histogram.ts';
 
@@ -22,8 +22,8 @@ function expectClose(seen: number | undefined, wanted: number | undefined): void
 }
 
 describe('Histogram', () => {
-  it('gives quantiles to within 0.8%, and the exact count, mean and maximum', () => {
-    fc.assert(
+  it('gives quantiles to within 0.8%, and the exact count, mean and maximum', async () => {
+    await fc.assert(
       fc.property(fc.array(value, { maxLength: 100 }), fc.double({ min: 0, max: 1, noNaN: true }), (values, p) => {
         const histogram = values.reduce((h, v) => h.add(v), emptyHistogram());
         expect(histogram.count).toBe(values.length);
@@ -37,8 +37,8 @@ describe('Histogram', () => {
     );
   });
 
-  it('supports a sliding window without mutating earlier versions', () => {
-    fc.assert(
+  it('supports a sliding window without mutating earlier versions', async () => {
+    await fc.assert(
       fc.property(
         fc.array(value, { minLength: 1, maxLength: 80 }),
         fc.integer({ min: 1, max: 20 }),
@@ -62,8 +62,8 @@ describe('Histogram', () => {
     );
   });
 
-  it('treats adding with a count like repeated adding', () => {
-    fc.assert(
+  it('treats adding with a count like repeated adding', async () => {
+    await fc.assert(
       fc.property(value, fc.integer({ min: 0, max: 30 }), (v, count) => {
         let oneByOne = emptyHistogram().add(5);
         for (let i = 0; i < count; i += 1) oneByOne = oneByOne.add(v);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { InFlightMessages } from '#engine/simulation/kernel/inFlightMessages.ts';
 import type { InFlight } from '#engine/simulation/kernel/types.ts';
@@ -10,8 +10,8 @@ const step = fc.record({
   number: fc.nat(),
 });
 
-test('InFlightMessages behaves like a Map by sequence number, and its copies are immutable', () => {
-  fc.assert(
+test('InFlightMessages behaves like a Map by sequence number, and its copies are immutable', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 200, maxLength: 400 }), fc.boolean(), (steps, isWatched) => {
       let flights = new InFlightMessages();
       const model = new Map<number, InFlight>();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { cos, exp, log, power, sin, sqrt } from '#engine/simulation/kernel/mathematics.ts';
 
@@ -96,16 +96,16 @@ describe('against a high-precision reference', () => {
 });
 
 describe('log', () => {
-  it('is within 2 ulp of Math.log for every positive number', () => {
-    fc.assert(
+  it('is within 2 ulp of Math.log for every positive number', async () => {
+    await fc.assert(
       fc.property(positive, (x) => {
         expect(ulpsBetween(log(x), Math.log(x))).toBeLessThanOrEqual(2);
       }),
       RUNS,
     );
   });
-  it('keeps its accuracy around 1, where it is nearly 0', () => {
-    fc.assert(
+  it('keeps its accuracy around 1, where it is nearly 0', async () => {
+    await fc.assert(
       fc.property(finite(0.5, 2), fc.integer({ min: 0, max: 52 }), (x, closer) => {
         const nearOne = 1 + (x - 1) / 2 ** closer;
         expect(ulpsBetween(log(nearOne), Math.log(nearOne))).toBeLessThanOrEqual(2);
@@ -116,16 +116,16 @@ describe('log', () => {
 });
 
 describe('exp', () => {
-  it('is within 2 ulp of Math.exp from underflow to overflow', () => {
-    fc.assert(
+  it('is within 2 ulp of Math.exp from underflow to overflow', async () => {
+    await fc.assert(
       fc.property(finite(-750, 715), (x) => {
         expect(ulpsBetween(exp(x), Math.exp(x))).toBeLessThanOrEqual(2);
       }),
       RUNS,
     );
   });
-  it('undoes log', () => {
-    fc.assert(
+  it('undoes log', async () => {
+    await fc.assert(
       fc.property(finite(0.001, 1000), (x) => {
         expect(Math.abs(exp(log(x)) / x - 1)).toBeLessThan(1e-14);
       }),
@@ -135,8 +135,8 @@ describe('exp', () => {
 });
 
 describe('sin and cos', () => {
-  it('are within 2 ulp of Math over the whole range', () => {
-    fc.assert(
+  it('are within 2 ulp of Math over the whole range', async () => {
+    await fc.assert(
       fc.property(finite(-1_000_000, 1_000_000), (x) => {
         expect(ulpsBetween(sin(x), Math.sin(x))).toBeLessThanOrEqual(2);
         expect(ulpsBetween(cos(x), Math.cos(x))).toBeLessThanOrEqual(2);
@@ -144,8 +144,8 @@ describe('sin and cos', () => {
       RUNS,
     );
   });
-  it('keep their accuracy beside every quarter turn, where one of them is nearly 0', () => {
-    fc.assert(
+  it('keep their accuracy beside every quarter turn, where one of them is nearly 0', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: -600_000, max: 600_000 }), finite(-1e-6, 1e-6), (quarters, beside) => {
         const x = (quarters * Math.PI) / 2 + beside;
         expect(ulpsBetween(sin(x), Math.sin(x))).toBeLessThanOrEqual(2);
@@ -161,8 +161,8 @@ describe('sin and cos', () => {
 });
 
 describe('power', () => {
-  it('is within 2 ulp of Math.pow, also where the result is huge or tiny', () => {
-    fc.assert(
+  it('is within 2 ulp of Math.pow, also where the result is huge or tiny', async () => {
+    await fc.assert(
       fc.property(positive, finite(-800, 800), (x, exponentOfResult) => {
         const y = exponentOfResult / Math.log(x);
         expect(ulpsBetween(power(x, y), x ** y)).toBeLessThanOrEqual(2);
@@ -170,8 +170,8 @@ describe('power', () => {
       RUNS,
     );
   });
-  it('is within 2 ulp of Math.pow for any two doubles', () => {
-    fc.assert(
+  it('is within 2 ulp of Math.pow for any two doubles', async () => {
+    await fc.assert(
       fc.property(fc.double(), fc.double(), (x, y) => {
         expect(ulpsBetween(power(x, y), x ** y)).toBeLessThanOrEqual(2);
       }),

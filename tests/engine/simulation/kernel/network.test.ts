@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decideDelivery, findBlockingRule } from '#engine/simulation/kernel/network.ts';
 import { hashSubject } from '#engine/simulation/kernel/random.ts';
@@ -55,8 +55,8 @@ describe('the network model', () => {
     });
   });
 
-  it('gives a message the same outcome regardless of rules on other links', () => {
-    fc.assert(
+  it('gives a message the same outcome regardless of rules on other links', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.string(), fc.nat(1_000), (seed, name, counter) => {
         const subject = hashSubject(name);
         const elsewhere: Rule[] = [

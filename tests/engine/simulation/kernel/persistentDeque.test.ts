@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createDeque, emptyDeque, type PersistentDeque } from '#engine/simulation/kernel/persistentDeque.ts';
 import { countNewObjects, reachableFrom } from '../../../support/reachability.ts';
@@ -14,8 +14,8 @@ const step = fc.oneof(
 );
 
 describe('PersistentDeque', () => {
-  it('behaves like an array under any operations, and never mutates earlier versions', () => {
-    fc.assert(
+  it('behaves like an array under any operations, and never mutates earlier versions', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
         const versions: [PersistentDeque<number>, number[]][] = [[emptyDeque(), []]];
         let [deque, model] = versions[0]!;

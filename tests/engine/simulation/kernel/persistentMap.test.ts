@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { hashText32 } from '#engine/simulation/kernel/mix32.ts';
 import { createPersistentMap, emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
@@ -48,8 +48,8 @@ function expectSame(map: PersistentMap<Key, number>, model: ReadonlyMap<Key, num
 }
 
 describe('PersistentMap', () => {
-  it('behaves like a Map under any changes, and never mutates earlier versions', () => {
-    fc.assert(
+  it('behaves like a Map under any changes, and never mutates earlier versions', async () => {
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 80 }), (changes) => {
         let map = emptyMap<Key, number>();
         const model = new Map<Key, number>();
@@ -71,11 +71,11 @@ describe('PersistentMap', () => {
     );
   });
 
-  it('iterates in an order that depends only on its contents', () => {
-    fc.assert(
+  it('iterates in an order that depends only on its contents', async () => {
+    await fc.assert(
       fc.property(
         fc.uniqueArray(fc.tuple(key, fc.nat()), { selector: ([k]) => k, comparator: 'SameValueZero', maxLength: 60 }),
-        fc.infiniteStream(fc.nat()),
+        fc.iterator(fc.nat(), { minLength: Number.POSITIVE_INFINITY }),
         fc.integer({ min: 0, max: 60 }),
         (entries, dice, detours) => {
           const straight = createPersistentMap(entries);

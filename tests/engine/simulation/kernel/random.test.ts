@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { draw, hashSubject } from '#engine/simulation/kernel/random.ts';
 
@@ -38,8 +38,8 @@ describe('draw', () => {
     },
   );
 
-  it('lies in [0, 1) and is a multiple of 2^-53', () => {
-    fc.assert(
+  it('lies in [0, 1) and is a multiple of 2^-53', async () => {
+    await fc.assert(
       fc.property(fc.nat(0xffffffff), fc.string({ unit: 'grapheme' }), fc.maxSafeNat(), (seed, subject, counter) => {
         const value = draw(seed, subject, counter);
         expect(value).toBeGreaterThanOrEqual(0);

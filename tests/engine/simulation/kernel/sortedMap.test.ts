@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import * as sorted from '#engine/simulation/kernel/sortedMap.ts';
 
-it('agrees with a sorted Map, and leaves earlier versions unchanged', () => {
+it('agrees with a sorted Map, and leaves earlier versions unchanged', async () => {
   const edits = fc.array(fc.tuple(fc.nat(30), fc.option(fc.nat())), { maxLength: 60, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(edits, (list) => {
       const model = new Map<number, number>();
       let map: sorted.SortedMap<number>;

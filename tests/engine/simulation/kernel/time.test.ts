@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { microsToMs, msToMicros, secondsToMicros } from '#engine/simulation/kernel/time.ts';
 
@@ -11,8 +11,8 @@ describe('simulated time', () => {
     expect(secondsToMicros(2)).toBe(2_000_000);
   });
 
-  it('round-trips through milliseconds with three decimals, as in scenarios', () => {
-    fc.assert(
+  it('round-trips through milliseconds with three decimals, as in scenarios', async () => {
+    await fc.assert(
       fc.property(micros, (t) => {
         expect(msToMicros(microsToMs(t))).toBe(t);
         expect(msToMicros(Number(`${Math.floor(t / 1_000)}.${String(t % 1_000).padStart(3, '0')}`))).toBe(t);
@@ -21,11 +21,11 @@ describe('simulated time', () => {
     );
   });
 
-  it('rounds to the nearest microsecond', () => {
+  it('rounds to the nearest microsecond', async () => {
     expect(msToMicros(0.0004)).toBe(0);
     expect(msToMicros(0.0006)).toBe(1);
     expect(msToMicros(1.0015)).toBe(1_002);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.double({ min: 0, max: 1e8, noNaN: true }), (ms) => {
         expect(Number.isSafeInteger(msToMicros(ms))).toBe(true);
         expect(Math.abs(msToMicros(ms) - ms * 1_000)).toBeLessThanOrEqual(0.5);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   cancel,
@@ -19,8 +19,8 @@ const orders = fc.array(
   { minLength: 30, maxLength: 60 },
 );
 
-test('a timer fires according to its last start, and simultaneous timers fire in that start order', () => {
-  fc.assert(
+test('a timer fires according to its last start, and simultaneous timers fire in that start order', async () => {
+  await fc.assert(
     fc.property(orders, fc.nat(30), (all, copiedAtMs) => {
       const running = new Map<string, number>();
       const expected: string[] = [];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { draw } from '#engine/simulation/kernel/random.ts';
 import type { Effect, Env, Process, ProcessEvent } from '#engine/simulation/kernel/types.ts';
@@ -60,9 +60,9 @@ function isEndless({ message, cause }: Error): boolean {
 }
 
 describe('randomly generated machines', () => {
-  it('match XState at every step', () => {
+  it('match XState at every step', async () => {
     const picks = fc.array(fc.nat({ max: 59 }), { minLength: 5, maxLength: 30 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.gen(), fc.nat(), picks, (g, seed, steps) => {
         const machine = randomMachine(g);
         try {

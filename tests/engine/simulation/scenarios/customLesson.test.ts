@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   checkLesson,
@@ -60,10 +60,10 @@ test.each<[string, unknown, string]>([
   expect(errorFor(input)).toContain(sentence);
 });
 
-test('never throws, and every accepted lesson round-trips', () => {
+test('never throws, and every accepted lesson round-trips', async () => {
   const card = fc.oneof(fc.constant(LESSON.cards[0]), fc.constant(LESSON.cards[1]), fc.anything());
   const input = fc.record({ format: fc.constant(1), title: fc.string(), cards: fc.array(card, { maxLength: 5 }) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(input, fc.anything()), (one) => {
       const checked = checkLesson(one);
       if (!checked.ok) expect(checked.problem.sentence).not.toBe('');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Json } from '#engine/simulation/kernel/types.ts';
 import { sortedJson } from '#engine/simulation/scenarios/json.ts';
@@ -8,8 +8,8 @@ import { MAX_JSON_DEPTH, plainCopy } from '#engine/simulation/scenarios/plainCop
 const dangerous = ['__proto__', 'constructor', 'prototype'];
 
 describe('parseJson', () => {
-  test('reads what JSON.stringify writes, with any indentation', () => {
-    fc.assert(
+  test('reads what JSON.stringify writes, with any indentation', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 6 }), fc.nat(3), (value, indent) => {
         const text = JSON.stringify(value, null, indent);
         const holdsDangerous = dangerous.some((key) => text.includes(`"${key}"`));
@@ -19,8 +19,8 @@ describe('parseJson', () => {
     );
   });
 
-  test('agrees with JSON.parse on mutated JSON', () => {
-    fc.assert(
+  test('agrees with JSON.parse on mutated JSON', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 3 }), fc.nat(), fc.string({ maxLength: 2 }), (value, at, inserted) => {
         const text = JSON.stringify(value);
         const index = at % (text.length + 1);
@@ -123,8 +123,8 @@ describe('plainCopy', () => {
   });
 });
 
-test('sortedJson is equal exactly for equal data, regardless of key order', () => {
-  fc.assert(
+test('sortedJson is equal exactly for equal data, regardless of key order', async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), fc.jsonValue(), (a, b) => {
       const shuffled = JSON.parse(JSON.stringify(a), (_, value: unknown) =>
         typeof value === 'object' && value !== null && !Array.isArray(value)

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { deflateSync, strToU8 } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import { decodeBase64url, encodeBase64url } from '#engine/simulation/scenarios/base64url.ts';
@@ -66,8 +66,8 @@ test('uses blob format 2 only for fields that version 1.0.0 does not know', () =
 });
 
 describe('round trips', () => {
-  test('any scenario and view survive a round trip', () => {
-    fc.assert(
+  test('any scenario and view survive a round trip', async () => {
+    await fc.assert(
       fc.property(arbitraryScenario(belfry), view, fc.boolean(), (input, shown, fromPreset) => {
         const { world: _, ...fields } = input;
         const scenario = valid(fromPreset ? { ...fields, preset: 'evening', stops: null } : input);
@@ -79,10 +79,10 @@ describe('round trips', () => {
     );
   });
 
-  test('up to three actions on a preset round-trip, in the readable form where possible', () => {
+  test('up to three actions on a preset round-trip, in the readable form where possible', async () => {
     const script = arbitraryScenario(belfry, { untilMs: 20_000, entriesMost: 3 }).map((input) => input.script);
     let readable = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(script, (actions) => {
         const merged = [...evening.script, ...(actions as Scenario['script'])].sort((a, b) => a.atMs - b.atMs);
         const scenario = eveningWith({ script: merged });
@@ -333,7 +333,7 @@ describe('corrupted links', () => {
     }
   });
 
-  test('random text and random edits never throw', () => {
+  test('random text and random edits never throw', async () => {
     const short = write(eveningWith({ script: [...evening.script, { atMs: 9_000, do: 'pause', target: 'bell-1' }] }));
     const edited = fc
       .tuple(fc.constantFrom(link, short), fc.nat(), fc.nat(6), fc.string({ maxLength: 4 }))
@@ -350,7 +350,7 @@ describe('corrupted links', () => {
       fc.uint8Array({ maxLength: 120 }).map((bytes) => linkWithBlob(encodeBase64url(bytes))),
       fc.anything(),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(any, (text) => {
         const opened = read(text);
         if (opened.ok) expect(valid(opened.value.scenario)).toEqual(opened.value.scenario);
@@ -362,8 +362,8 @@ describe('corrupted links', () => {
 });
 
 describe('base64url', () => {
-  test('agrees with Node, both ways', () => {
-    fc.assert(
+  test('agrees with Node, both ways', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => {
         const text = encodeBase64url(bytes);
         expect(text).toBe(Buffer.from(bytes).toString('base64url'));
@@ -372,8 +372,8 @@ describe('base64url', () => {
     );
   });
 
-  test('accepts only the canonical encoding', () => {
-    fc.assert(
+  test('accepts only the canonical encoding', async () => {
+    await fc.assert(
       fc.property(fc.stringMatching(/^[A-D8-9_-]{0,6}$/), (text) => {
         const bytes = decodeBase64url(text);
         if (bytes !== undefined) expect(encodeBase64url(bytes)).toBe(text);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { linkClass, readLink, writeLink } from '#engine/simulation/scenarios/link.ts';
 import { exportScenario } from '#engine/simulation/scenarios/scenario.ts';
@@ -35,8 +35,8 @@ describe('every library scenario', () => {
 });
 
 describe.each(catalogue.worlds.map((world) => [world.id, world] as const))('%s', (_, world) => {
-  test('any scenario round-trips through a file and a link', () => {
-    fc.assert(
+  test('any scenario round-trips through a file and a link', async () => {
+    await fc.assert(
       fc.property(arbitraryScenario(world), (input) => {
         const checked = checkScenario(input, catalogue);
         if (!checked.ok) throw new Error(checked.problem.sentence);

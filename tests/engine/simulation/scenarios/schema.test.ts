@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Json } from '#engine/simulation/kernel/types.ts';
 import { getCommands } from '#engine/simulation/scenarios/commands.ts';
@@ -54,8 +54,8 @@ describe('a valid file', () => {
     });
   });
 
-  test('any generated scenario is accepted unchanged and round-trips through a file', () => {
-    fc.assert(
+  test('any generated scenario is accepted unchanged and round-trips through a file', async () => {
+    await fc.assert(
       fc.property(arbitraryScenario(belfry), (input) => {
         const scenario = valid(input);
         expect(scenario.script).toEqual(input.script);
@@ -66,9 +66,9 @@ describe('a valid file', () => {
     );
   });
 
-  test('the generator covers every verb, with and without each optional field', () => {
+  test('the generator covers every verb, with and without each optional field', async () => {
     const seen = new Map<string, number>();
-    for (const input of fc.sample(arbitraryScenario(belfry), { numRuns: 1_500 })) {
+    for (const input of await fc.sample(arbitraryScenario(belfry), { numRuns: 1_500 })) {
       for (const { do: verb, atMs: _, ...fields } of input.script as { do: string; atMs: number }[]) {
         seen.set(verb, (seen.get(verb) ?? 0) + 1);
         for (const name of Object.keys(fields)) seen.set(`${verb}.${name}`, (seen.get(`${verb}.${name}`) ?? 0) + 1);
@@ -328,8 +328,8 @@ describe('a preset', () => {
     expect(valid({ format: 1, preset: 'evening', title: null }).title).toBe(evening.title);
   });
 
-  test('applying the diff to the preset restores any scenario', () => {
-    fc.assert(
+  test('applying the diff to the preset restores any scenario', async () => {
+    await fc.assert(
       fc.property(arbitraryScenario(belfry, { untilMs: 20_000 }), fc.boolean(), (input, without) => {
         const { world: _, ...fields } = input;
         const scenario = valid({ ...fields, preset: 'evening', ...(without && { answers: null, stops: null }) });
@@ -354,8 +354,8 @@ describe('changing the end of a run', () => {
 });
 
 describe('fuzzing', () => {
-  test('any value gives an error or a valid scenario', () => {
-    fc.assert(
+  test('any value gives an error or a valid scenario', async () => {
+    await fc.assert(
       fc.property(fc.anything({ withBigInt: true, withDate: true, withMap: true, withTypedArray: true }), (input) => {
         expect(errorFor(input)).toMatch(/^\S/);
       }),
@@ -363,8 +363,8 @@ describe('fuzzing', () => {
     );
   });
 
-  test('one value of a valid file replaced by an arbitrary one', () => {
-    fc.assert(
+  test('one value of a valid file replaced by an arbitrary one', async () => {
+    await fc.assert(
       fc.property(arbitraryScenario(belfry), fc.nat(), fc.anything(), (input, place, replacement) => {
         let count = 0;
         const paths = (value: Json): number => {
@@ -395,8 +395,8 @@ describe('fuzzing', () => {
     return checked.ok ? 'accepted' : checked.problem.sentence;
   };
 
-  test('random bytes never throw', () => {
-    fc.assert(
+  test('random bytes never throw', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
         expect(read(String.fromCharCode(...bytes))).not.toBe('accepted');
       }),
@@ -404,8 +404,8 @@ describe('fuzzing', () => {
     );
   });
 
-  test('random edits of a valid file never throw', () => {
-    fc.assert(
+  test('random edits of a valid file never throw', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.nat(8), fc.string({ maxLength: 4 }), (at, cut, inserted) => {
         const place = at % text.length;
         expect(read(text.slice(0, place) + inserted + text.slice(place + cut))).toMatch(/^[a-z]/);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readLink, writeLink } from '#engine/simulation/scenarios/link.ts';
 import { readTaps, writeTaps } from '#engine/simulation/scenarios/taps.ts';
@@ -19,8 +19,8 @@ const scripted = (some: readonly { readonly laterMs: number; readonly worker: nu
   });
 };
 
-test('taps round-trip, however long the pauses', () => {
-  fc.assert(
+test('taps round-trip, however long the pauses', async () => {
+  await fc.assert(
     fc.property(taps.map(scripted), (script) => {
       expect(readTaps(writeTaps(script)!)).toEqual(script);
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   describeValue,
@@ -7,9 +7,9 @@ import {
   formatAlternatives,
 } from '#engine/simulation/scenarios/validation.ts';
 
-test('edit distance is symmetric, zero only for equal words, and bounded by length', () => {
+test('edit distance is symmetric, zero only for equal words, and bounded by length', async () => {
   const word = fc.string({ unit: fc.constantFrom('a', 'b', 'c'), maxLength: 7 });
-  fc.assert(
+  await fc.assert(
     fc.property(word, word, (a, b) => {
       const edits = editDistance(a, b);
       expect(edits).toBe(editDistance(b, a));
@@ -32,8 +32,8 @@ test('suggests only close matches', () => {
   expect(findClosestMatch('', ['a'])).toBeUndefined();
 });
 
-test('describes any value briefly, on one line, without control characters', () => {
-  fc.assert(
+test('describes any value briefly, on one line, without control characters', async () => {
+  await fc.assert(
     fc.property(fc.anything(), (value) => {
       const shown = describeValue(value);
       expect(shown.length).toBeLessThan(100);

@@ -1,4 +1,4 @@
-import type fc from 'fast-check';
+import type * as fc from 'fast-check';
 import { getSideScenario, SIDES } from '#engine/simulation/scenarios/compare.ts';
 import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
 import { catalogue } from '#worlds/registry/library.ts';

@@ -25,7 +25,7 @@ export function* eventByEvent(scenario: Scenario): Generator<Step> {
   };
   early.forEach(handleEntry);
   const endMicros = msToMicros(scenario.untilMs);
-  for (let isOver = false; !isOver; ) {
+  for (let isOver = false; !isOver;) {
     isOver = (simulation.nextAtMicros() ?? Number.POSITIVE_INFINITY) > endMicros;
     if (isOver) simulation.runUntil(endMicros);
     else simulation.step();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { chaosRaft } from '#worlds/raft/library/chaosRaft.ts';

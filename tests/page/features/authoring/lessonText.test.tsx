@@ -1,6 +1,6 @@
 import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, test } from 'vitest';
 import { parseMarkup } from '#engine/curriculum/markup.ts';
 import type { ReadStep } from '#engine/curriculum/step.ts';
@@ -50,9 +50,9 @@ test('a lesson keeps format 1 while nothing typed looks like markup', async () =
   expect(getLesson()).toMatchObject({ format: 1, cards: [{ say: `${RELEASED}\\x` }, { say: RELEASED }] });
 });
 
-test('any series of edits reads as typed', () => {
+test('any series of edits reads as typed', async () => {
   const text = fc.string({ unit: fc.constantFrom(...'*`\\{}[]()ab😀'), minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(text, { minLength: 1 }), (edits) => {
       const markup = edits.reduce(applyTextEdit, '');
       expect(unescapeMarkup(markup)).toBe(edits.at(-1));

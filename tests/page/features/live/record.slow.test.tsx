@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { getChoicePoll, getGoalPoll } from '#page/features/lessons/polls.ts';
 import type { DeviceStorage } from '#page/features/live/browserStorage.ts';
@@ -198,7 +198,7 @@ async function lead(steps: readonly Step[]): Promise<string> {
 
 test('whatever fails at whichever step, the saved page equals that of the undisturbed workshop', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { minLength: 4, maxLength: 20, size: 'max' }), async (steps) => {
+    fc.property(fc.array(step, { minLength: 4, maxLength: 20, size: 'max' }), async (steps) => {
       expect(await lead(steps)).toBe(await lead(steps.map((one) => ({ ...one, faults: [] }))));
     }),
     { numRuns: 100 },

@@ -1,5 +1,5 @@
 import { crc32, deflateSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { embedLinkInPng, extractLinkFromPng } from '#page/features/share/pictureLink.ts';
 
@@ -42,12 +42,12 @@ test.each([
   expect(extractLinkFromPng(withText(text))).toBeUndefined();
 });
 
-test('for any bytes, the link starts with #/ and is printable ASCII', () => {
+test('for any bytes, the link starts with #/ and is printable ASCII', async () => {
   const whole = embedLinkInPng(PIXEL, FULL_URL);
   const damaged = fc
     .record({ at: fc.nat(whole.length), gone: fc.nat(20), instead: fc.uint8Array({ maxLength: 12 }) })
     .map(({ at, gone, instead }) => Buffer.concat([whole.subarray(0, at), instead, whole.subarray(at + gone)]));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(damaged, fc.uint8Array({ maxLength: 200 })), (bytes) => {
       expect(extractLinkFromPng(bytes) ?? '#/').toMatch(/^#\/[!-~]*$/);
     }),

@@ -1,6 +1,6 @@
 import { File } from 'node:buffer';
 import { Readable } from 'node:stream';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { readScenario } from '#cli/input.ts';
 import type { Checked } from '#engine/simulation/scenarios/types.ts';
@@ -296,20 +296,16 @@ test('a mutated file either changes nothing, or merges once and can be downloade
   const replaced = fc
     .tuple(fc.constantFrom(...Object.keys(ROOM)), fc.jsonValue({ maxDepth: 2 }))
     .map(([key, value]) => toText({ ...ROOM, [key]: value }));
-  const property = fc.asyncProperty(
-    fc.oneof(spliced, replaced),
-    fc.constantFrom<Values>(HOME, {}),
-    async (text, own) => {
-      clear();
-      store(own);
-      if (!(await open(text)).ok) return void expect(snapshot()).toEqual(own);
-      const merged = snapshot();
-      for (const [key, value] of Object.entries(own)) {
-        if (Array.isArray(value)) expect(merged[key]).toEqual(expect.arrayContaining(value));
-        else if (typeof value !== 'object') expect(merged[key]).toBe(value);
-      }
-      for (const again of [text, download()]) expect(unwrap(await open(again)).writes.size).toBe(0);
-    },
-  );
+  const property = fc.property(fc.oneof(spliced, replaced), fc.constantFrom<Values>(HOME, {}), async (text, own) => {
+    clear();
+    store(own);
+    if (!(await open(text)).ok) return void expect(snapshot()).toEqual(own);
+    const merged = snapshot();
+    for (const [key, value] of Object.entries(own)) {
+      if (Array.isArray(value)) expect(merged[key]).toEqual(expect.arrayContaining(value));
+      else if (typeof value !== 'object') expect(merged[key]).toBe(value);
+    }
+    for (const again of [text, download()]) expect(unwrap(await open(again)).writes.size).toBe(0);
+  });
   await fc.assert(property, { numRuns: 300 });
 });

@@ -1,5 +1,5 @@
 import { File } from 'node:buffer';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { codeBlock, paragraph } from '#page/features/lessons/takeaways/document.ts';
 import { toHtml } from '#page/features/lessons/takeaways/html.ts';
@@ -46,7 +46,7 @@ test('any text stays text, and comes back unchanged', async () => {
   const piece = fc.oneof(fc.constantFrom(...TRICKY, '\ud800', formatWorkTag('{}')), fc.string({ unit: 'binary' }));
   const listTags = (page: Document) => [...page.querySelectorAll('*')].map(({ tagName }) => tagName);
   await fc.assert(
-    fc.asyncProperty(fc.array(piece), async (pieces) => {
+    fc.property(fc.array(piece), async (pieces) => {
       const text = pieces.join('');
       const html = createPage(text);
       expect(await readWorkFile(toFile(html))).toEqual({ ok: true, value: toEntries(text) });

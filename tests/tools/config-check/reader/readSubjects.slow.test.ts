@@ -1,7 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: configuration files have placeholders
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { StackId } from '#engine/vendors/stacks.ts';
 import { checkSubject } from '#tools/config-check/checkSubject.ts';
@@ -462,28 +462,28 @@ function expectSoundReading(file: ConfigFile, stack: StackId): void {
   for (const { sentence } of refusals) expect(sentence).toMatch(/^\S.*\.$/);
 }
 
-test('a damaged file is read or refused, setting by setting', () => {
+test('a damaged file is read or refused, setting by setting', async () => {
   const property = fc.property(
     fc.constantFrom(...SAMPLES.map(([name]) => ({ name, text: readSample(name) })), ...CASE_FILES),
     editsOf(...'{}[]"\':=-#&*!|\\\n\t ', '', '${', '<<: ', '? ', '---\n'),
     fc.constantFrom(...STACK_CHECKS.map(({ id }) => id)),
     ({ name, text }, edits, stack) => expectSoundReading({ name, text: damage(text, edits) }, stack),
   );
-  fc.assert(property, { seed: 1, numRuns: 1_000 });
+  await fc.assert(property, { seed: 1, numRuns: 1_000 });
 });
 
 describe('C#', () => {
   const file = CASE_FILES.find(({ name }) => name.endsWith('.cs'))!;
 
-  test('that is damaged is read as far as it goes', () => {
+  test('that is damaged is read as far as it goes', async () => {
     const edits = editsOf(...'{}()[]"\'@$,;=#\\\n', '', '//', '/*', '*/', '"""', 'new ConsumerConfig', 'config');
     const property = fc.property(edits, (all) =>
       expectSoundReading({ ...file, text: damage(file.text, all) }, 'librdkafka'),
     );
-    fc.assert(property, { seed: 1, numRuns: 1_000 });
+    await fc.assert(property, { seed: 1, numRuns: 1_000 });
   });
 
-  test('means the same with any comments and strings between its lines', () => {
+  test('means the same with any comments and strings between its lines', async () => {
     const noise = fc
       .array(
         fc.constantFrom(
@@ -521,6 +521,6 @@ describe('C#', () => {
       for (const [at, quote, text] of insertions) lines[8 + (at % 15)] += `\n${quote(text)}`;
       expect(summarize(lines.join('\n'))).toEqual(summarize(file.text));
     });
-    fc.assert(property, { seed: 1, numRuns: 300 });
+    await fc.assert(property, { seed: 1, numRuns: 300 });
   });
 });

@@ -15,8 +15,8 @@ function flagStaleWrites(writes: readonly Write[]): readonly boolean[] {
 }
 
 describe('a stale write', () => {
-  it('has a lower token than an earlier write, if each token has one holder', () => {
-    assert(
+  it('has a lower token than an earlier write, if each token has one holder', async () => {
+    await assert(
       property(array(integer({ min: 1, max: 6 })), (tokens) => {
         const writes = tokens.map((token) => ({ token, from: `coordinator-${token % 3}` }));
         const stale = flagStaleWrites(writes);
@@ -25,9 +25,9 @@ describe('a stale write', () => {
     );
   });
 
-  it('under a shared token, comes from a writer that another has superseded', () => {
+  it('under a shared token, comes from a writer that another has superseded', async () => {
     const write = record({ token: integer({ min: 1, max: 2 }), from: integer({ min: 1, max: 3 }).map(String) });
-    assert(
+    await assert(
       property(array(write), (writes) => {
         const stale = flagStaleWrites(writes);
         return writes.every(({ token, from }, k) => {

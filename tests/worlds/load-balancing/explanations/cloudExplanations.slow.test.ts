@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatAnswer } from '#engine/narration/why.ts';
 import { msToMicros } from '#engine/simulation/kernel/time.ts';
@@ -61,7 +61,7 @@ test.each([
   expect(text).not.toMatch(wrongWords);
 });
 
-test.each(SIDES)('the captions and answers of %s stay true under random actions', (id) => {
+test.each(SIDES)('the captions and answers of %s stay true under random actions', async (id) => {
   const preset = loadCase(id);
   expect(findFalseCaptions(preset, narrate(preset, world).captions)).toEqual([]);
   const property = fc.property(arbitraryUserInteraction([preset]), (interaction) => {
@@ -69,7 +69,7 @@ test.each(SIDES)('the captions and answers of %s stay true under random actions'
     expect(findFalseCaptions(scenario, narrate(scenario, world).captions)).toEqual([]);
     expect(findWhyProblems(interaction, world)).toEqual([]);
   });
-  fc.assert(property, { ...lawOptions(3), endOnFailure: true });
+  await fc.assert(property, { ...lawOptions(3), endOnFailure: true });
 });
 
 describe.each([

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatAnswer, type WhySubject } from '#engine/narration/why.ts';
 import type { SceneDescription } from '#engine/scene/sceneDescription.ts';
@@ -134,7 +134,7 @@ describe.each([
   });
 });
 
-test('captions and answers are true under any mix of stops and faults', () => {
+test('captions and answers are true under any mix of stops and faults', async () => {
   const oneOf = fc.constantFrom;
   const target = oneOf('worker-1', 'worker-2', 'worker-3');
   const command = fc.oneof(
@@ -179,7 +179,7 @@ test('captions and answers are true under any mix of stops and faults', () => {
     });
     expect(problems).toEqual([]);
   });
-  fc.assert(property, { ...lawOptions(60), endOnFailure: true });
+  await fc.assert(property, { ...lawOptions(60), endOnFailure: true });
 });
 
 // https://kubernetes.io/docs/concepts/containers/container-lifecycle-hooks/, "Hook handler execution"

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import { policies } from '#worlds/load-balancing/model/protocol/index.ts';
@@ -69,8 +69,8 @@ function expectKept(run: DistributionRun, ...ids: readonly string[]): void {
   for (const id of ids) expect(run.verdict(id), id).toEqual({ kind: 'kept' });
 }
 
-test('planned stops lose no job, answer every client, and leave every worker in rotation', () => {
-  fc.assert(
+test('planned stops lose no job, answer every client, and leave every worker in rotation', async () => {
+  await fc.assert(
     fc.property(settings(AUTOMATIC_POLICIES), scripts(plannedStops), (parameters, script) => {
       const run = play(parameters, script);
       expectKept(run, 'noJobLost', 'openJobsBounded', 'takenOutGetsNothing');
@@ -84,8 +84,8 @@ test('planned stops lose no job, answer every client, and leave every worker in 
   );
 });
 
-test('no job fails if the preStop hook covers the routing delay and the grace period is long enough', () => {
-  fc.assert(
+test('no job fails if the preStop hook covers the routing delay and the grace period is long enough', async () => {
+  await fc.assert(
     fc.property(settings(AUTOMATIC_POLICIES), scripts(plannedStops), (parameters, script) => {
       const preStopMs = Math.max(parameters.preStopMs, parameters.routingDelayMs);
       const run = play({ ...parameters, preStopMs, gracePeriodMs: LONG_GRACE_MS, openJobsLimit: 0 }, script);
@@ -96,8 +96,8 @@ test('no job fails if the preStop hook covers the routing delay and the grace pe
   );
 });
 
-test('with crashes and pauses too, the dispatcher keeps its own rules, and no attempt ends twice', () => {
-  fc.assert(
+test('with crashes and pauses too, the dispatcher keeps its own rules, and no attempt ends twice', async () => {
+  await fc.assert(
     fc.property(settings(ALL_POLICIES), scripts([...plannedStops, ...faults]), (parameters, script) => {
       const run = play(parameters, script);
       expectKept(run, 'openJobsBounded', 'takenOutGetsNothing');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { layoutTimelineBands } from '#engine/scene/charts/timelineBands.ts';
 import { createSimulation } from '#engine/simulation/kernel/simulation.ts';
@@ -37,8 +37,8 @@ const actions: readonly (readonly [number, Command])[] = [
 ];
 
 describe('the term timeline', () => {
-  it('gives the leader and term at every instant', () => {
-    fc.assert(
+  it('gives the leader and term at every instant', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 500 }), (seed) => {
         const { simulation, tape } = recordTimeline(seed, actions);
         for (let ms = 0; ms <= 1_600; ms += 25) {

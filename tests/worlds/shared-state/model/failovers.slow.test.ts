@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import { world } from '#worlds/shared-state/world.ts';
@@ -49,8 +49,8 @@ it.each([
   { likeKeys: false, waitForReplica: true },
   { likeKeys: true, waitForReplica: false },
   { likeKeys: true, waitForReplica: true },
-])('under random failovers with %o, likes counted = begun − lost + duplicates', (fixes) => {
-  fc.assert(
+])('under random failovers with %o, likes counted = begun − lost + duplicates', async (fixes) => {
+  await fc.assert(
     fc.property(settings, scripts, (chosen, script) => {
       const parameters = { task: 'count', itemCount: LIKES, processingMs: 200, ...chosen, ...fixes };
       const run = new WorldRun(world, parameters, script).runUntil(120_000);

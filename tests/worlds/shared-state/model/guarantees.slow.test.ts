@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
 import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
@@ -67,9 +67,9 @@ it.each<{ settings: Partial<Params>; mayViolate: string[] }>([
   { settings: { ...SESSION_READS, ...OUTBOX, idempotent: true }, mayViolate: [] },
   { settings: { ...OUTBOX, inbox: true }, mayViolate: [ONCE] },
   { settings: { ...OUTBOX, idempotent: true }, mayViolate: [] },
-])('under random faults, $settings recovers and violates at most $mayViolate', ({ settings, mayViolate }) => {
+])('under random faults, $settings recovers and violates at most $mayViolate', async ({ settings, mayViolate }) => {
   const parameters = { ...LOAD, ...settings };
-  fc.assert(
+  await fc.assert(
     fc.property(arbitraryFaults(parameters), (script) => {
       const run = new WorldRun(world, parameters, script).runUntil(100_000);
       expect(getViolated(run).filter((id) => !mayViolate.includes(id))).toEqual([]);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { RunHistory } from '#engine/narration/runHistory.ts';
 import { answerFromTrace, formatAnswer, type WhySubject } from '#engine/narration/why.ts';
@@ -276,34 +276,36 @@ describe('an incident', () => {
   });
 });
 
-it('answers truly about the first and last entry of each kind, and about every record, under random user actions', () => {
-  const problems = fc.sample(arbitraryUserInteraction(catalogue.presets), lawOptions(8, 402)).flatMap((interaction) => {
-    const untilMs = Math.round(Math.min(40_000, interaction.scenario.untilMs * interaction.asked));
-    const [scenario, atMicros] = [{ ...playUserInteraction(interaction, world), untilMs }, untilMs * 1_000];
-    const [run, now] = [new RunHistory(recordRun(scenario, world)), runUpTo(scenario, world, atMicros)];
-    const getKind = ({ kind, data }: TraceEntry) =>
-      kind === 'messageSent' ? JSON.stringify(data.message).split(',')[0] : kind;
-    const noted = run.recorded.entries.filter(({ kind }) => kind in getExplanations('streams').reasons.entry);
-    const samples = [noted, noted.toReversed()].flatMap((entries) => [
-      ...new Map(entries.map((entry) => [getKind(entry), entry.id])).values(),
-    ]);
-    const subjects = [
-      ...samples.map((id): WhySubject => ({ kind: 'entry', id })),
-      ...run
-        .all('itemCreated')
-        .slice(0, 60)
-        .map(({ data }) => photo(Number(data.itemId))),
-    ];
-    return subjects.flatMap((about) => {
-      const traced = answerFromTrace(
-        { about, atMicros, knownMicros: atMicros },
-        run,
-        getExplanations('streams').reasons,
-      );
-      if (traced === undefined) return [`no answer about ${JSON.stringify(about)}`];
-      // Without a reason of its own, an entry is explained in the log's words.
-      return about.kind === 'entry' && traced.entry === undefined ? [] : findFalseClaims(traced.answer, now);
-    });
-  });
+it('answers truly about the first and last entry of each kind, and about every record, under random user actions', async () => {
+  const problems = (await fc.sample(arbitraryUserInteraction(catalogue.presets), lawOptions(8, 402))).flatMap(
+    (interaction) => {
+      const untilMs = Math.round(Math.min(40_000, interaction.scenario.untilMs * interaction.asked));
+      const [scenario, atMicros] = [{ ...playUserInteraction(interaction, world), untilMs }, untilMs * 1_000];
+      const [run, now] = [new RunHistory(recordRun(scenario, world)), runUpTo(scenario, world, atMicros)];
+      const getKind = ({ kind, data }: TraceEntry) =>
+        kind === 'messageSent' ? JSON.stringify(data.message).split(',')[0] : kind;
+      const noted = run.recorded.entries.filter(({ kind }) => kind in getExplanations('streams').reasons.entry);
+      const samples = [noted, noted.toReversed()].flatMap((entries) => [
+        ...new Map(entries.map((entry) => [getKind(entry), entry.id])).values(),
+      ]);
+      const subjects = [
+        ...samples.map((id): WhySubject => ({ kind: 'entry', id })),
+        ...run
+          .all('itemCreated')
+          .slice(0, 60)
+          .map(({ data }) => photo(Number(data.itemId))),
+      ];
+      return subjects.flatMap((about) => {
+        const traced = answerFromTrace(
+          { about, atMicros, knownMicros: atMicros },
+          run,
+          getExplanations('streams').reasons,
+        );
+        if (traced === undefined) return [`no answer about ${JSON.stringify(about)}`];
+        // Without a reason of its own, an entry is explained in the log's words.
+        return about.kind === 'entry' && traced.entry === undefined ? [] : findFalseClaims(traced.answer, now);
+      });
+    },
+  );
   expect(problems).toEqual([]);
 });

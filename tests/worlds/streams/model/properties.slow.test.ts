@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import type { Partition } from '#worlds/streams/model/protocol/records.ts';
@@ -132,8 +132,8 @@ function countMissing(run: StreamsRun): number {
   return run.all('recordAppended').length - new Set(ended.map(({ itemId }) => itemId)).size;
 }
 
-function forAll(scenarios: fc.Arbitrary<Scenario>, n: number, check: (run: StreamsRun) => void): void {
-  fc.assert(
+async function forAll(scenarios: fc.Arbitrary<Scenario>, n: number, check: (run: StreamsRun) => void) {
+  await fc.assert(
     fc.property(scenarios, (scenario) => {
       check(runAndRecover(scenario));
     }),
@@ -141,30 +141,37 @@ function forAll(scenarios: fc.Arbitrary<Scenario>, n: number, check: (run: Strea
   );
 }
 
-it('with any settings and faults, the group recovers, and a record that stays lost has broken the promise', () => {
-  forAll(arbitraryStreamsChaos(), 0, (run) => {
+it('with any settings and faults, the group recovers, and a record that stays lost has broken the promise', async () => {
+  await forAll(arbitraryStreamsChaos(), 0, (run) => {
     expect(run.metric('lost') === 0 || run.broken.includes('noJobLost')).toBe(true);
   });
 });
 
-it.each([{ commit: ['withResult'] }, { idempotent: [true] }] as const)('with %j, no effect is repeated', (choices) => {
-  forAll(arbitraryStreamsChaos(choices), 1, (run) => expect(run.metric('duplicates')).toBe(0));
-});
+it.each([{ commit: ['withResult'] }, { idempotent: [true] }] as const)(
+  'with %j, no effect is repeated',
+  async (choices) => {
+    await forAll(arbitraryStreamsChaos(choices), 1, (run) => expect(run.metric('duplicates')).toBe(0));
+  },
+);
 
-it('commits after the work lose nothing and never go back, without skipping, retention or a reset', () => {
+it('commits after the work lose nothing and never go back, without skipping, retention or a reset', async () => {
   const choices = { retentionMs: [0], onFailure: ['block', 'deadLetter', 'retryTopic'] } as const;
-  forAll(arbitraryStreamsChaos({ ...choices, commit: ['after', 'auto', 'withResult'] }, [...FAULTS]), 2, (run) => {
-    expect(run.broken).not.toContain('noJobLost');
-    const changes = run.all('offsetsCommitted').flatMap(({ data }) => data.offsets);
-    expect(changes.filter(({ from, offset }) => offset < from)).toEqual([]);
-  });
+  await forAll(
+    arbitraryStreamsChaos({ ...choices, commit: ['after', 'auto', 'withResult'] }, [...FAULTS]),
+    2,
+    (run) => {
+      expect(run.broken).not.toContain('noJobLost');
+      const changes = run.all('offsetsCommitted').flatMap(({ data }) => data.offsets);
+      expect(changes.filter(({ from, offset }) => offset < from)).toEqual([]);
+    },
+  );
 });
 
 describe('with leases', () => {
   const ownership = ['leases'] as const;
 
-  it('the consumers recover from any faults, with even shares and without a rebalance', () => {
-    forAll(arbitraryStreamsChaos({ ownership }), 4, (run) => {
+  it('the consumers recover from any faults, with even shares and without a rebalance', async () => {
+    await forAll(arbitraryStreamsChaos({ ownership }), 4, (run) => {
       const shares = run.group.members.map(({ partitions }) => partitions.length);
       expect(Math.max(...shares) - Math.min(...shares)).toBeLessThanOrEqual(1);
       expect(
@@ -174,14 +181,14 @@ describe('with leases', () => {
     });
   });
 
-  it('checkpoints after the work lose nothing, and never go back', () => {
+  it('checkpoints after the work lose nothing, and never go back', async () => {
     const choices = {
       ownership,
       retentionMs: [0],
       onFailure: ['block', 'retryTopic'],
       commit: ['after', 'auto'],
     } as const;
-    forAll(arbitraryStreamsChaos(choices, [...FAULTS]), 5, (run) => {
+    await forAll(arbitraryStreamsChaos(choices, [...FAULTS]), 5, (run) => {
       expect(run.broken).not.toContain('noJobLost');
       const changes = run.all('offsetsCommitted').flatMap(({ data }) => data.offsets);
       expect(changes.filter(({ from, offset }) => offset < from)).toEqual([]);
@@ -199,7 +206,7 @@ it.each([
   { assignor: ['range', 'roundRobin'], sessionTimeoutMs: [3_000, 6_000, 15_000] },
   // Its session must outlast a batch.
   { assignor: ['cooperativeSticky'], sessionTimeoutMs: [15_000] },
-] as const)('with %j, clean stops whose last commit succeeds repeat, lose and reorder nothing', (group) => {
+] as const)('with %j, clean stops whose last commit succeeds repeat, lose and reorder nothing', async (group) => {
   const choices = {
     ...group,
     maxPollIntervalMs: [15_000],
@@ -207,7 +214,7 @@ it.each([
     key: ['customer'],
     onFailure: ['block', 'deadLetter'],
   } as const;
-  forAll(arbitraryStreamsChaos(choices, [...CLEAN_STOPS]), 3, (run) => {
+  await forAll(arbitraryStreamsChaos(choices, [...CLEAN_STOPS]), 3, (run) => {
     fc.pre(!hasFailedLastCommit(run));
     expect(run.broken.filter((id) => id !== 'noLongWait')).toEqual([]);
     expect(run.metric('duplicatesIgnored')).toBe(0);

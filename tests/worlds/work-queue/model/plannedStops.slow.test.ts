@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import { library } from '#worlds/work-queue/library/index.ts';
@@ -83,9 +83,9 @@ const getBroken = (run: WorkQueueRun) =>
   world.checkers.map(({ id }) => id).filter((id) => run.verdict(id).kind === 'broken');
 
 describe('random planned stops', () => {
-  it('with faults and any settings, break only what the settings allow, and leave no job behind', () => {
+  it('with faults and any settings, break only what the settings allow, and leave no job behind', async () => {
     const seen = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(settings, scripts([...plannedStops, ...faults]), fc.nat(), (parameters, script, seed) => {
         const run = play(parameters, script, seed);
         const acksFirst = parameters.retryStrategy === 'none' || script.some(({ value }) => value === 'none');
@@ -104,9 +104,9 @@ describe('random planned stops', () => {
     expect([...seen]).toEqual(expect.arrayContaining(['batchFailed', 'signalIgnored', 'workInterrupted']));
   });
 
-  it('repeat no work, if workers hear the signal and have time to finish', () => {
+  it('repeat no work, if workers hear the signal and have time to finish', async () => {
     const calm = { gracePeriodMs: 30_000, failureProbability: 0, messageLossProbability: 0, maxReceiveCount: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(settings, one('finish', 'release'), scripts(plannedStops), (parameters, onTerminate, script) => {
         const reliable = { messageDuplicationProbability: 0, visibilityTimeoutMs: 10_000 };
         const run = play({ ...parameters, ...calm, ...reliable, onTerminate }, script, 1);

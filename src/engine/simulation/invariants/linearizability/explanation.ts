@@ -60,7 +60,7 @@ function findUnsatisfiableCore<S, I, O>(
   let core = events.returns.slice(from.stage);
   // Delta debugging: remove chunks of halving size, oldest first.
   for (let size = Math.max(1, Math.floor(core.length / 2)); size >= 1; size = Math.floor(size / 2)) {
-    for (let at = 0; at < core.length; ) {
+    for (let at = 0; at < core.length;) {
       const rest = core.filter((_, i) => i < at || i >= at + size);
       if (rest.length > 0 && isImpossible(events, from, rest, total)) core = rest;
       else at += size;

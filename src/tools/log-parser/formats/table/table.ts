@@ -104,7 +104,7 @@ type LocatedRow = Row & { readonly start: number; readonly end: number };
 
 /** Yields the rows one by one, so that a file that is no table is rejected after its first lines. */
 function* scanRows(text: string, separator: string, firstLine: number): Generator<LocatedRow> {
-  for (let start = 0, line = firstLine; start < text.length; ) {
+  for (let start = 0, line = firstLine; start < text.length;) {
     const record = readRecord(text, start, separator);
     if (record === undefined)
       throw new LogParseError(

@@ -23,7 +23,7 @@ function unquote(value: string): string {
 /** Parses `level=info msg="Job OK"`. Undefined unless the whole text is such pairs, and one is a message. */
 export function parseLogfmt(text: string): Fields | undefined {
   const pairs: [string, string][] = [];
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     KEY.lastIndex = at;
     const key = KEY.exec(text)?.[1];
     if (key === undefined || (at === 0 && !HAS_MESSAGE.test(text))) return undefined;

@@ -50,12 +50,10 @@ export type StorageFact =
 
 /** By the job board: a job was added to the list; it is assigned. */
 export type JobBoardFact =
-  | { readonly kind: 'jobAdded'; readonly jobId: number }
-  | { readonly kind: 'jobAssigned'; readonly jobId: number };
+  { readonly kind: 'jobAdded'; readonly jobId: number } | { readonly kind: 'jobAssigned'; readonly jobId: number };
 
 /** By a worker. */
 export type WorkerFact =
-  | { readonly kind: 'workStarted'; readonly jobId: number }
-  | { readonly kind: 'workSucceeded'; readonly jobId: number };
+  { readonly kind: 'workStarted'; readonly jobId: number } | { readonly kind: 'workSucceeded'; readonly jobId: number };
 
 export type ElectionFact = CoordinatorFact | LockServiceFact | StorageFact | JobBoardFact | WorkerFact | JobFact;

@@ -17,15 +17,7 @@ import { stage } from '../../picture/stage.ts';
 
 /** No beat reveals `details`, because they would only distract. */
 export type Part =
-  | 'new jobs'
-  | 'requests'
-  | 'denials'
-  | 'lease'
-  | 'renewals'
-  | 'checks'
-  | 'refusals'
-  | 'results'
-  | 'details';
+  'new jobs' | 'requests' | 'denials' | 'lease' | 'renewals' | 'checks' | 'refusals' | 'results' | 'details';
 
 /** The tour has no legend, so the messages that it talks about say what they are. */
 function findNamedAppearance(message: ElectionMessage): MessageAppearance | undefined {

@@ -8,8 +8,7 @@ const MAX_BACKOFF_MS = 60_000;
 export const MAX_RETRY_TOKENS = 2;
 
 export type RetryDecision =
-  | { readonly do: 'retry'; readonly afterMicros: Micros }
-  | { readonly do: 'giveUp'; readonly isOverBudget?: true };
+  { readonly do: 'retry'; readonly afterMicros: Micros } | { readonly do: 'giveUp'; readonly isOverBudget?: true };
 
 /** What a client does after an attempt without a result. */
 export function decideRetry(itemId: number, attempt: number, retryTokens: number, env: Env<Params>): RetryDecision {

@@ -22,9 +22,7 @@ import {
 } from './totals.ts';
 
 export type ReplicatedQueueMetricId =
-  | MetricIdOf<typeof getValues>
-  | MetricIdOf<typeof getWaitValues>
-  | MetricIdOf<typeof getCatchUpValues>;
+  MetricIdOf<typeof getValues> | MetricIdOf<typeof getWaitValues> | MetricIdOf<typeof getCatchUpValues>;
 
 /** All metrics and charts of the replicated queue. */
 export const replicatedQueueMetric: Metric<ReplicatedQueueTotals, ReplicatedQueue> = {

@@ -43,9 +43,7 @@ export function registerSession(sessions: Sessions, client: Address, index: LogI
  * session is unknown, or the reply was deleted, so the command must not be carried out (dissertation §6.3).
  */
 export type SessionAnswer =
-  | { readonly is: 'new' }
-  | { readonly is: 'expired' }
-  | { readonly is: 'kept'; readonly result: Result };
+  { readonly is: 'new' } | { readonly is: 'expired' } | { readonly is: 'kept'; readonly result: Result };
 
 const NEW: SessionAnswer = { is: 'new' };
 const EXPIRED: SessionAnswer = { is: 'expired' };

@@ -44,9 +44,9 @@ describe('φ (Hayashibara et al. 2004, §4.2)', () => {
     }
   });
 
-  test('the silence for a given φ is the inverse of φ, and φ never falls with silence', () => {
+  test('the silence for a given φ is the inverse of φ, and φ never falls with silence', async () => {
     const positive = fc.double({ min: 1, max: 1_000, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.double({ min: 0.5, max: 16, noNaN: true }), positive, positive, (phi, mean, deviation) => {
         const silence = silenceFor(phi, mean + 10 * deviation, deviation);
         expect(phiAt(silence, mean + 10 * deviation, deviation)).toBeCloseTo(phi, 3);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Env } from '#engine/simulation/kernel/types.ts';
 import { getPolicy, type PolicyId, policies, type WorkerChoice } from '#worlds/load-balancing/model/protocol/index.ts';
@@ -24,13 +24,16 @@ const seen = fc
 const inTurn = (count: number, last: number) => Array.from({ length: count }, (_, step) => ((last + step) % count) + 1);
 
 describe('round robin', () => {
-  it.each(['roundRobin', 'workStealing'] as const)('picks the next worker by number, regardless of load: %s', (id) => {
-    fc.assert(
-      fc.property(seen, ([unfinished, last]) => {
-        expect(choose(id, unfinished, last)).toEqual({ worker: inTurn(unfinished.length, last)[0] });
-      }),
-    );
-  });
+  it.each(['roundRobin', 'workStealing'] as const)(
+    'picks the next worker by number, regardless of load: %s',
+    async (id) => {
+      await fc.assert(
+        fc.property(seen, ([unfinished, last]) => {
+          expect(choose(id, unfinished, last)).toEqual({ worker: inTurn(unfinished.length, last)[0] });
+        }),
+      );
+    },
+  );
 
   it('wraps around to the first worker if the last one has left', () => {
     expect(choose('roundRobin', [0, 0, 0], 8)?.worker).toBeLessThanOrEqual(3);
@@ -38,8 +41,8 @@ describe('round robin', () => {
 });
 
 describe('least outstanding requests', () => {
-  it('picks the fewest unfinished jobs, and breaks ties by rotation order', () => {
-    fc.assert(
+  it('picks the fewest unfinished jobs, and breaks ties by rotation order', async () => {
+    await fc.assert(
       fc.property(seen, ([unfinished, last]) => {
         const fewest = Math.min(...unfinished);
         const expected = inTurn(unfinished.length, last).find((worker) => unfinished[worker - 1] === fewest);
@@ -59,8 +62,8 @@ describe('least outstanding requests', () => {
 });
 
 describe('one shared queue', () => {
-  it('picks the next idle worker, and queues the job if all are busy', () => {
-    fc.assert(
+  it('picks the next idle worker, and queues the job if all are busy', async () => {
+    await fc.assert(
       fc.property(seen, ([unfinished, last]) => {
         const expected = inTurn(unfinished.length, last).find((worker) => unfinished[worker - 1] === 0);
         expect(choose('sharedQueue', unfinished, last)?.worker).toBe(expected);
@@ -88,9 +91,9 @@ describe('two random choices', () => {
     for (const pair of pairs) expect(new Set(pair.split(',')).size).toBe(2);
   });
 
-  it('picks the less busy of the two, or the first on a tie', () => {
+  it('picks the less busy of the two, or the first on a tie', async () => {
     const draw = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(seen, draw, draw, ([unfinished, last], a, b) => {
         fc.pre(unfinished.length > 1);
         const { worker, looked } = choose('twoChoices', unfinished, last, [a, b])!;

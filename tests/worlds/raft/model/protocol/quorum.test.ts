@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Configuration } from '#worlds/raft/model/protocol/entry.ts';
 import {
@@ -141,8 +141,8 @@ describe('quorum properties, over all sets of up to five servers', () => {
   const answers = fc.array(fc.constantFrom('yes', 'no', 'silent'), { minLength: 5, maxLength: 5 });
   const at = (indices: readonly number[]) => (voter: string) => indices[five.indexOf(voter)]!;
 
-  it('match the definition, for indexes and for votes', () => {
-    fc.assert(
+  it('match the definition, for indexes and for votes', async () => {
+    await fc.assert(
       fc.property(
         someVoters,
         fc.option(someVoters, { nil: undefined }),
@@ -163,8 +163,8 @@ describe('quorum properties, over all sets of up to five servers', () => {
     );
   });
 
-  it('joint quorums are symmetric in the old and new sets', () => {
-    fc.assert(
+  it('joint quorums are symmetric in the old and new sets', async () => {
+    await fc.assert(
       fc.property(someVoters, someVoters, someIndices, answers, (a, b, indices, said) => {
         expect(quorumIndex(joint(a, b), at(indices))).toBe(quorumIndex(joint(b, a), at(indices)));
         const yes = five.filter((_, k) => said[k] === 'yes');

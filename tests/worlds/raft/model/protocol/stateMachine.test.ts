@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ClientCommand, Operation, Result } from '#worlds/raft/model/protocol/operations.ts';
 import { earliestVisible } from '#worlds/raft/model/protocol/replicatedQueue.ts';
@@ -300,8 +300,8 @@ function makePlausible(one: ClientCommand, { queue, sessions }: StateMachine): C
 }
 
 describe('state machine properties', () => {
-  it('every submitted job is in exactly one place', () => {
-    fc.assert(
+  it('every submitted job is in exactly one place', async () => {
+    await fc.assert(
       fc.property(anyCommands, (commands) => {
         let machine = NEW_STATE_MACHINE;
         const submitted = new Set<number>();
@@ -325,8 +325,8 @@ describe('state machine properties', () => {
     );
   });
 
-  it('is the same on two servers, and on one restored from a snapshot', () => {
-    fc.assert(
+  it('is the same on two servers, and on one restored from a snapshot', async () => {
+    await fc.assert(
       fc.property(anyCommands, fc.nat(), (commands, at) => {
         const cut = at % commands.length;
         const whole = applyAll(commands);
@@ -340,8 +340,8 @@ describe('state machine properties', () => {
     );
   });
 
-  it('survives serialisation as snapshot rows', () => {
-    fc.assert(
+  it('survives serialisation as snapshot rows', async () => {
+    await fc.assert(
       fc.property(anyCommands, (commands) => {
         const rows = toRows(applyAll(commands).machine);
         expect(toRows(fromRows(JSON.parse(JSON.stringify(rows))))).toEqual(rows);
@@ -349,8 +349,8 @@ describe('state machine properties', () => {
     );
   });
 
-  it('never mutates an earlier state', () => {
-    fc.assert(
+  it('never mutates an earlier state', async () => {
+    await fc.assert(
       fc.property(anyCommands, (commands) => {
         const half = applyAll(commands.slice(0, commands.length / 2)).machine;
         const before = toRows(half);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Json } from '#engine/simulation/kernel/types.ts';
 import { decideWith } from '#runs/grader/grade.ts';
@@ -64,7 +64,7 @@ it.each<[Assignment, string]>([
   expect(failures['one-owner']).toContain(`At 0.2 s your rule ${sentence}`);
 });
 
-it('passes exactly the best assignments, as found by trying all, and the solution gives one of them', () => {
+it('passes exactly the best assignments, as found by trying all, and the solution gives one of them', async () => {
   const groups = fc
     .integer({ min: 1, max: 4 })
     .chain((size) => fc.tuple(fc.constant(size), fc.array(fc.nat(size), { minLength: 1, maxLength: 5 })));
@@ -93,7 +93,7 @@ it('passes exactly the best assignments, as found by trying all, and the solutio
     );
     expect(passes(decideWith(assign.solution)(question) as Assignment)).toBe(true);
   });
-  fc.assert(property, { numRuns: 100 });
+  await fc.assert(property, { numRuns: 100 });
 });
 
 it('accepts only lists of partitions by member', () => {

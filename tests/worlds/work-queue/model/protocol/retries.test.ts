@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { retryStrategies } from '#worlds/work-queue/model/protocol/index.ts';
 import { backoffDelayMs } from '#worlds/work-queue/model/protocol/retries/exponential.ts';
@@ -13,8 +13,8 @@ describe('the delay before a retry', () => {
     expect(delays).toEqual([200, 400, 800, 1_600, 3_000, 3_000]);
   });
 
-  it('stays within the bounds of each jitter', () => {
-    fc.assert(
+  it('stays within the bounds of each jitter', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 12 }),
         fc.double({ min: 0, max: 0.999999, noNaN: true }),

@@ -45,6 +45,9 @@ const GUARDED_USES: { readonly [file: string]: readonly string[] } = {
   // Without it, only a key press within half a second before a reload is lost.
   'src/page/ui/Slider.tsx': ['beforeunload event'],
   'src/page/ui/useFloating.ts': ['HTMLElement.showPopover'],
+  // It runs in QuickJS.
+  'src/runs/grader/guest/programGlobals.ts': ['Symbol.dispose'],
+  'src/runs/grader/sandbox/sandbox.ts': ['Symbol.dispose'],
 };
 
 const SAMPLE = 'tests/support/compat/sample.tsx';

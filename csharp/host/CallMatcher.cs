@@ -44,10 +44,21 @@ internal sealed class CallMatcher
     private bool IsSameCall(Call saved, Call actual)
     {
         var savedArgs = saved is { Name: "cancel", Args: [JsonElement sleepId] } ? [Find(sleepId.GetInt32())?.Id] : saved.Args;
-        return saved.Name == actual.Name && JsonElement.DeepEquals(ToJson(savedArgs), ToJson(actual.Args));
+        return saved.Name == actual.Name && AreEqual(ToJson(savedArgs), ToJson(actual.Args));
     }
 
     private static JsonElement ToJson(object?[] args) => JsonSerializer.SerializeToElement(args, Protocol.Options);
+
+    /// <summary>Node.js saved each number as a double, so <c>JsonElement.DeepEquals</c> would reject a large <c>long</c>.</summary>
+    private static bool AreEqual(JsonElement left, JsonElement right) => left.ValueKind == right.ValueKind && left.ValueKind switch
+    {
+        JsonValueKind.Number => left.GetDouble() == right.GetDouble(),
+        JsonValueKind.Array => left.GetArrayLength() == right.GetArrayLength()
+            && left.EnumerateArray().Zip(right.EnumerateArray()).All(pair => AreEqual(pair.First, pair.Second)),
+        JsonValueKind.Object => left.EnumerateObject().Count() == right.EnumerateObject().Count()
+            && left.EnumerateObject().All(member => right.TryGetProperty(member.Name, out var other) && AreEqual(member.Value, other)),
+        _ => left.ToString() == right.ToString(),
+    };
 
     private sealed record NumberedCall(int Id, Call Call);
 }

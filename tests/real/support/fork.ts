@@ -10,7 +10,7 @@ import type { Scope } from './scope.ts';
 
 type Options = { amqpWorker: AmqpWorkerOptions; candidate: CandidateOptions; httpWorker: HttpWorkerOptions };
 
-/** Node 20 can't run TypeScript. */
+/** Node only strips types, and these programs use parameter properties. */
 const bundle = memoize(async (name: string) => {
   const input = join(import.meta.dirname, '../processes', `${name}.ts`);
   return (await build({ input, platform: 'node', write: false })).output[0].code;

@@ -3,6 +3,8 @@ import { failSetup } from './setup.ts';
 /** The built-ins that Lockstep's engine has, and Node 26 lacks. */
 const NEWER_BUILT_INS = [
   { owner: 'Iterator', names: ['zip', 'zipKeyed'] },
+  { owner: 'Iterator.prototype', names: ['chunks', 'windows', 'includes', 'join'] },
+  { owner: 'ArrayBuffer.prototype', names: ['sliceToImmutable', 'transferToImmutable'] },
   { owner: 'Math', names: ['sumPrecise'] },
 ];
 
@@ -20,7 +22,7 @@ function isUsedWithoutTest(name: string, code: string): boolean {
 /** Makes a call to a missing built-in end the process. Otherwise, a program could catch the error and retry forever. */
 export function reportMissingBuiltIns(code: string): void {
   for (const { owner, names } of NEWER_BUILT_INS) {
-    const target = Reflect.get(globalThis, owner);
+    const target = owner.split('.').reduce<object>((parent, name) => Reflect.get(parent, name), globalThis);
     for (const name of names) {
       if (name in target || !isUsedWithoutTest(name, code)) continue;
       function placeholder(): never {

@@ -219,7 +219,7 @@ it('runs a C# file directly, and names the required SDK if it fails to start', a
   expect(await exercise(line)).toEqual({
     status: 2,
     stdout: '',
-    stderr: expect.stringMatching(/^my rule\.cs: .* needs the \.NET SDK, version 10 or newer\.\n$/),
+    stderr: expect.stringMatching(/^my rule\.cs: .* needs the \.NET SDK 11 or newer\.\n$/),
   });
 });
 

@@ -11,8 +11,8 @@ function start(body: string, env: NodeJS.ProcessEnv = { LOCK_URLS: 'http://127.0
   const file = join(folder, 'coordinator.mts');
   const typeImport = "import type { Clients } from './lockstep-coordinator.js';";
   writeFileSync(file, `${typeImport}\nexport async function coordinator(clients: Clients) { ${body} }`);
-  const withoutBuiltIn = 'data:text/javascript,delete Math.sumPrecise';
-  const args = ['--import', withoutBuiltIn, '--import', 'tsx', 'examples/adapters/coordinator/main.ts', file];
+  const withoutBuiltIns = 'data:text/javascript,delete Math.sumPrecise; delete Iterator.prototype.join';
+  const args = ['--import', withoutBuiltIns, '--import', 'tsx', 'examples/adapters/coordinator/main.ts', file];
   return spawnSync(process.execPath, args, { env, encoding: 'utf8' });
 }
 
@@ -23,6 +23,15 @@ test('a missing address is named', () => {
 test('a missing built-in is named, even if the program catches errors', () => {
   const result = start('try { Math.sumPrecise([1]); } catch {}');
   expect(result).toMatchObject({ status: 2, stderr: expect.stringMatching(/Math\.sumPrecise.*polyfill/) });
+});
+
+test('a missing method of iterators is named, and that of arrays still works', () => {
+  const result = start('console.log([1, 2].join()); [1, 2].values().join();');
+  expect(result).toMatchObject({
+    status: 2,
+    stdout: '1,2\n',
+    stderr: expect.stringContaining('Iterator.prototype.join'),
+  });
 });
 
 test('a program can bring its own polyfill', () => {

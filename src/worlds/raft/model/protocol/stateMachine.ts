@@ -16,8 +16,6 @@ import {
 } from './replicatedQueue.ts';
 import { askSession, NO_SESSIONS, registerSession, rememberReply, type Sessions, touchSession } from './sessions.ts';
 
-export type { QueueCounts } from './replicatedQueue.ts';
-
 /*
  * The state that the log builds: the same commands in the same order give the same state on every server (dissertation
  * §2.1). Nothing here uses chance, a clock or a parameter.

@@ -16,6 +16,7 @@ const PLAYWRIGHT_DISABLED_FEATURES = [
   'LensOverlay',
   'MediaRouter',
   'PaintHolding',
+  'SuppressFullscreenFromUnfocusedView',
   'ThirdPartyStoragePartitioning',
   'AvoidCorsURLLoaderRestartOnRedirect',
   'TcpPortRandomizationWin',

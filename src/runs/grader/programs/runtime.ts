@@ -97,9 +97,12 @@ async function openHost({ create, wasm }: Engine, source: Source): Promise<Progr
   const vm = await create({
     ...VM_OPTIONS,
     wasm,
-    interruptHandler() {
-      // QuickJS swallows an interrupt while it builds a stack trace. Throwing unwinds the engine, which is never used again.
-      if (mistake !== undefined || polls > maxPolls + 1) throw new Error('interrupted');
+    interruptHandler(): boolean {
+      // QuickJS swallows an interrupt while it builds a stack trace. Disposing of the engine unwinds it.
+      if (mistake !== undefined || polls > maxPolls + 1) {
+        vm.dispose();
+        return true;
+      }
       polls++;
       loops?.sample();
       // Code can spin without a loop, as in a chain of promises. The last interrupt can fall between two of its jobs,

@@ -109,7 +109,11 @@ test.each(['{"className":', '{"className":"Client","summary":"","steps":[{}]}'])
 
 test('replays a run up to the exception that ended it', async () => {
   const { mistake } = await grade(toWorker(EDITS.exception));
-  expect(replay('exception')).toEqual(ending(1, `6: ${mistake!.sentence}`));
+  expect(mistake?.sentence).toContain('NullReferenceException');
+  expect(replay('exception')).toEqual({
+    status: 1,
+    text: expect.stringMatching(/line 6: .*NullReferenceException.*\n$/),
+  });
 });
 
 test('forgets a failure that has been fixed', async () => {

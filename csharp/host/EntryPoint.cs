@@ -88,9 +88,7 @@ internal sealed class EntryPoint
         _ when type == typeof(CancellationToken) => CancellationToken.None,
         _ when type == typeof(List<string>) => names?.ToList(),
         _ when type.IsInstanceOfType(names) => names,
-#if LOCKSTEP_LOGGING
         _ when Logging.FindService(type) is { } logging => logging,
-#endif
         _ => null,
     };
 }

@@ -1,28 +1,20 @@
-using System.Reflection;
-
 namespace Lockstep.Hosting;
 
-/// <summary>Runs an <c>IHostedService</c>. It uses reflection, because not every project references that type.</summary>
+// Inside the namespace, these types take precedence over a program's own.
+using Microsoft.Extensions.Hosting;
+
+/// <summary>Runs an <see cref="IHostedService"/>.</summary>
 internal static class HostedService
 {
-    private const string Namespace = "Microsoft.Extensions.Hosting";
-
-    public static bool IsImplementedBy(Type type) => FindInterface(type, "IHostedService") is not null;
+    public static bool IsImplementedBy(Type type) => type.IsAssignableTo(typeof(IHostedService));
 
     /// <summary>Ends when <c>ExecuteAsync</c> does. A service without one runs until its process is killed.</summary>
     public static async Task RunAsync(object service)
     {
-        var type = service.GetType();
-        var lifecycle = FindInterface(type, "IHostedLifecycleService");
-        await CallAsync(service, lifecycle?.GetMethod("StartingAsync"));
-        await CallAsync(service, FindInterface(type, "IHostedService")!.GetMethod("StartAsync"));
-        await CallAsync(service, lifecycle?.GetMethod("StartedAsync"));
-        await (type.GetProperty("ExecuteTask")?.GetValue(service) as Task ?? new TaskCompletionSource().Task);
+        var lifecycle = service as IHostedLifecycleService;
+        await (lifecycle?.StartingAsync(CancellationToken.None) ?? Task.CompletedTask);
+        await ((IHostedService)service).StartAsync(CancellationToken.None);
+        await (lifecycle?.StartedAsync(CancellationToken.None) ?? Task.CompletedTask);
+        await ((service as BackgroundService)?.ExecuteTask ?? new TaskCompletionSource().Task);
     }
-
-    private static Type? FindInterface(Type type, string name) => type.GetInterface($"{Namespace}.{name}");
-
-    private static Task CallAsync(object service, MethodInfo? method) =>
-        method?.Invoke(service, BindingFlags.DoNotWrapExceptions, null, [CancellationToken.None], null) as Task
-        ?? Task.CompletedTask;
 }

@@ -1,4 +1,3 @@
-#if LOCKSTEP_LOGGING
 namespace Lockstep.Hosting;
 
 // Inside the namespace, these types take precedence over a program's own `ILogger` or `LogLevel`.
@@ -62,4 +61,3 @@ internal sealed class Logging : ILogger, ILoggerFactory, ILoggerProvider
             ? string.Join(", ", pairs.Select(pair => $"{pair.Key}: {pair.Value}"))
             : scope?.ToString();
 }
-#endif

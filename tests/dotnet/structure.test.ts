@@ -131,9 +131,15 @@ describe('an SDK without ASP.NET Core', () => {
   // The project looks for the runtime below this folder.
   const { run } = setUpProject('<PropertyGroup><NetCoreRoot>absent/</NetCoreRoot></PropertyGroup>');
 
-  test('runs a plain class without its unlisted neighbour, and names the package for a service', async () => {
+  test('runs a plain class without its unlisted neighbour, and a service with a logger', async () => {
     expect((await run(readFileSync('csharp/programs/worker/starter.cs', 'utf8'), 'broken')).mistake).toBeUndefined();
-    const { mistake } = await run(readCase('right-backgroundservice-ilogger.cs'));
+    expect((await run(readCase('right-backgroundservice-ilogger.cs'))).mistake).toBeUndefined();
+  });
+
+  test('names the package for a console logger', async () => {
+    const { mistake } = await run(
+      'class Worker { public async Task RunAsync() => LoggerFactory.Create(to => to.AddConsole()); }',
+    );
     expect(mistake?.sentence).toContain('package Microsoft.Extensions.Hosting');
   });
 });

@@ -11,7 +11,7 @@ const UNAWAITED_CALL = 'CS4014';
 const UNKNOWN_TYPE = ['CS0246', 'CS0234'];
 /** In an expression such as `RetryPolicy.Default`, only the capital letter suggests a type. */
 const UNKNOWN_CAPITALIZED_NAME = /^The name '[A-Z]\w*' does not exist/;
-const HOSTING_TYPE = /'(?:BackgroundService|IHostedService|ILogger(?:<>|Factory)?)'/;
+const LOGGER_FACTORY = /'LoggerFactory'/;
 const NUMBER_AS_DURATION = /from '(?:int|long|double)' to 'System.TimeSpan\??'|from 'System.TimeProvider' to '.*Token'/;
 /** Two of these are only warnings, although the learner's entry point then replaces the host's. */
 const SECOND_ENTRY_POINT = ['CS0017', 'CS7022', 'CS8892'];
@@ -49,8 +49,7 @@ function findAdvice({ code, text, line = 0 }: Diagnostic, source: string, projec
   const addPackage = `To add a package, run: dotnet add "${projectName}" package`;
   const addFile = `If it’s in another file of yours, list that file in ${projectName}: \`<ItemGroup><Compile Include="Other.cs" /></ItemGroup>\`.`;
   const namespace = USING_DIRECTIVE.exec(source.split('\n')[line - 1] ?? '')?.[1];
-  if (HOSTING_TYPE.test(text) || /^Microsoft\.Extensions\.(?:Hosting|Logging)$/.test(namespace ?? ''))
-    return `${addPackage} Microsoft.Extensions.Hosting`;
+  if (LOGGER_FACTORY.test(text)) return `${addPackage} Microsoft.Extensions.Hosting`;
   if (text.includes("in the namespace 'Microsoft")) return `${addPackage} NAME`;
   return namespace === undefined ? addFile : `${addFile} ${addPackage} NAME`;
 }

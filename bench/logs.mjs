@@ -1,6 +1,6 @@
 // Compares the CPU time, peak memory and result of importing a large CSV with a commit:
 // npm run bench -- logs [COMMIT] [--pairs 3]
-import { copyFileSync, createWriteStream, statSync } from 'node:fs';
+import { createWriteStream, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { parseArgs } from 'node:util';
@@ -68,8 +68,6 @@ export async function benchLogs(args) {
   return withCommit(revision, async (before, folder) => {
     const file = join(folder, 'jobs.csv');
     await pipeline(generateRows(), createWriteStream(file));
-    // The baseline may be older than this benchmark.
-    copyFileSync(join(ROOT, PROGRAM), join(before, PROGRAM));
     /** @param {string} tree @returns {Promise<ImportCost>} */
     const measure = async (tree) => {
       const side = await startSide(tree, PROGRAM, join(folder, 'side.mjs'));

@@ -1,6 +1,7 @@
 // Helpers for comparing a commit with the working tree. Each side is bundled and runs in its own process.
 import { fork, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
 import { rolldown } from 'rolldown';
@@ -36,7 +37,8 @@ function lockedDependencies(folder) {
 function installDependencies(tree) {
   const [ours, theirs] = [ROOT, tree].map(lockedDependencies);
   if (ours === theirs) return symlinkSync(join(ROOT, 'node_modules'), join(tree, 'node_modules'));
-  const { status } = spawnSync('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund'], {
+  // Vite's preview sets NODE_ENV, which would make npm leave out the tools.
+  const { status } = spawnSync('npm', ['ci', '--include=dev', '--ignore-scripts', '--no-audit', '--no-fund'], {
     cwd: tree,
     stdio: ['ignore', 'ignore', 'inherit'],
     // On Windows, npm is a shell script, not an executable.
@@ -52,9 +54,8 @@ function installDependencies(tree) {
  * @param {(tree: string, folder: string) => Promise<T>} use
  */
 export async function withCommit(revision, use) {
-  const cache = join(ROOT, 'node_modules/.cache');
-  mkdirSync(cache, { recursive: true });
-  const folder = mkdtempSync(join(cache, 'beside-'));
+  // Not below `node_modules`, where the build would take the commit's sources for a package.
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-beside-'));
   const tree = join(folder, 'tree');
   try {
     git('worktree', 'add', '--detach', tree, revision);

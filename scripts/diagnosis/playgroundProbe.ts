@@ -28,7 +28,7 @@ export function probePlayground({ session, playground, status }: PlaygroundCase)
   const run = toPlaygroundRun(session, playground);
   const help = complete(findWhatHelps(run, { ...question, nowMicros: viewMicros, usual: opened.parameters }));
   const steps = listSteps(question, answer);
-  const { headline, detail, fix } = draftStory(toWhyRequest(scenario, viewMicros, question.asked?.id));
+  const { headline, detail, help: fix } = draftStory(toWhyRequest(scenario, viewMicros, question.asked?.id));
   return {
     link: linkTo(scenario, { viewMs: microsToMs(viewMicros) }, catalogue)!,
     status,

@@ -151,6 +151,7 @@ const withoutSteps = (diagnosis: Diagnosis, steps: Answer['steps']): Diagnosis =
 
 const getFailureLines = (diagnosis: Diagnosis, options: OutputOptions): readonly string[] => [
   ...getDiagnosisLines(diagnosis).filter((line) => line !== ''),
+  ...(diagnosis.explanation === undefined ? [] : [`Why: ${diagnosis.explanation}`]),
   ...diagnosis.fixes.slice(0, 1).flatMap((fix) => formatItem('Fix:', getFixLines(fix, options))),
   ...getPageLines(diagnosis, options),
 ];

@@ -94,7 +94,17 @@ type UnsimulatedFailure = Recognition & {
 
 export type UnsimulatedFailures = { readonly [id: PageId]: UnsimulatedFailure };
 
-export type FixText = {
+/** How a story tells a fix: "Wait longer before each retry (“backoff”), so that jobs still have tries left." */
+export type PlainFix = {
+  /** What it does, in the imperative and in everyday words, without what it's for. */
+  readonly phrase?: string;
+  /** Its usual name, unless the phrase is that name. */
+  readonly term?: string;
+  /** It follows "so that". */
+  readonly soThat?: string;
+};
+
+export type FixText = PlainFix & {
   /** In the imperative: "Raise the visibility timeout". */
   readonly name: string;
   /** What to do, if the name doesn't say enough. Every page that lists the fix shows them, and numbers their lines. */

@@ -104,6 +104,8 @@ export type Diagnosis = {
   readonly harm: string;
   /** Sentences with time links (`timeLink`). */
   readonly cause: string;
+  /** The failure's mechanism, for a newcomer. Absent unless the failure is the cause. */
+  readonly explanation?: string | undefined;
   /** What to do if there is no fix, or besides the fixes. */
   readonly advice: string | undefined;
   /** In the catalogue's order. */

@@ -47,7 +47,12 @@ export function tellStory(replays: Replays, found: Findings): Story {
     headline: reword(headline),
     emphasis: reword(emphasis),
     detail: reword(detail),
-    fix: reword(fix),
+    why: undefined,
+    help: reword(fix),
+    harms: [findings, ...findings.otherHarms].map(({ outcome }) => ({
+      outcomeId: outcome.id,
+      label: reword(outcome.label),
+    })),
     meaning: reword(findings.kind === 'survival' ? undefined : findMeaning(findings.outcome)),
     system: playground.matchesSummary(scenario.parameters) ? reword(playground.summary) : '',
     still: findStill(replays, findings, steps, example),

@@ -52,8 +52,12 @@ export type Story = {
   readonly emphasis: string;
   /** A second harm, or why the system survived. */
   readonly detail: string | undefined;
-  /** What the tried fix did, and what the best one would do. */
-  readonly fix: string | undefined;
+  /** The mechanism. */
+  readonly why: string | undefined;
+  /** What the fix does, its name, its result and its cost. */
+  readonly help: string | undefined;
+  /** The meters that this run's story could be about, the worst first. */
+  readonly harms: readonly { readonly outcomeId: string; readonly label: string }[];
   /** What the harm is. */
   readonly meaning: string | undefined;
   /** What the system is. */

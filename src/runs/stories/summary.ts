@@ -20,7 +20,7 @@ import type { Story } from './story.ts';
 import { explainSurvival } from './survival.ts';
 import { isClearlySmaller, isLevel } from './thresholds.ts';
 
-type Summary = Pick<Story, 'headline' | 'emphasis' | 'detail' | 'fix'>;
+type Summary = Pick<Story, 'headline' | 'emphasis' | 'detail'> & { readonly fix: string | undefined };
 
 /** It claims no more than the findings hold. */
 export function summarize(replays: Replays, findings: Findings): Summary {

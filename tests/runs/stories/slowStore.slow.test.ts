@@ -13,7 +13,7 @@ describe('a store that is 12 times slower from 10 s, for 40 s', () => {
   it('causes duplicates, which idempotency would have removed', () => {
     expect(story.outcomeId).toBe('duplicates');
     expect(story.comparison.bars.find(({ trial }) => trial?.rowId === 'idempotent')?.amount).toBe(0);
-    expect(story.fix).toMatch(/idempotent/i);
+    expect(story.help).toMatch(/idempotent/i);
   });
 
   it('is told from its start to its end', () => {

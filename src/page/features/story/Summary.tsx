@@ -5,7 +5,7 @@ import { StoryText } from './StoryText.tsx';
 
 /** Our account of the run. Below an author's headline, it's set apart as what we measured. */
 export function Summary({ story, isAside }: { readonly story: Story; readonly isAside: boolean }) {
-  const { headline, emphasis, detail, fix, meaning, system } = story;
+  const { headline, emphasis, detail, help: fix, meaning, system } = story;
   const start = headline.lastIndexOf(emphasis);
   const Headline = isAside ? 'p' : 'h2';
   const content = (

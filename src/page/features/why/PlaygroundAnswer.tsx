@@ -41,9 +41,9 @@ export function ScoreAnswer(props: ScoreAnswerProps) {
   const isDrafting = !draft.story && !draft.hasFailed;
   // The story says what a fix has done, and its bars show the other causes.
   const note =
-    story?.fix && ['purpose', 'backfired'].includes(score.fixNote?.kind ?? '') ? undefined : score.fixNote?.text;
+    story?.help && ['purpose', 'backfired'].includes(score.fixNote?.kind ?? '') ? undefined : score.fixNote?.text;
   const detail = story?.kind === 'harm' || (isPast && story.kind === 'survival') ? undefined : story?.detail;
-  const lead = keepNumbersAttached([story?.headline, detail, story?.fix, note].filter(Boolean).join(' '));
+  const lead = keepNumbersAttached([story?.headline, detail, story?.help, note].filter(Boolean).join(' '));
   return (
     <>
       <div className={styles.lead} aria-live="polite" data-lead="">

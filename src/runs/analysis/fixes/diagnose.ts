@@ -154,6 +154,7 @@ function examine({ known, whole, harm, focus, summary }: DiagnosisQuery) {
     isOnlyPresent,
     harm: applyTerms(world, summary),
     cause: applyTerms(world, sentences.join(' ')),
+    explanation: isOnlyPresent ? undefined : match?.explanation && applyTerms(world, match.explanation),
     // Advice is plain text, but may quote a procedure, in which backticks mark code.
     advice: advice && applyTerms(world, advice.replaceAll('`', '')),
     fixes: shown.map((fix) => toFix(fix, baseline, onsetMs)),
@@ -164,7 +165,13 @@ function examine({ known, whole, harm, focus, summary }: DiagnosisQuery) {
   };
   // The same answer without the failure, for a caller that doubts it.
   const unknownCause = applyTerms(world, withoutFailure.join(' '));
-  const unnamed = { ...diagnosis, failure: undefined, isOnlyPresent: false, cause: unknownCause };
+  const unnamed = {
+    ...diagnosis,
+    failure: undefined,
+    isOnlyPresent: false,
+    cause: unknownCause,
+    explanation: undefined,
+  };
   return {
     diagnosis,
     unnamed,

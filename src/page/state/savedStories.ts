@@ -25,10 +25,12 @@ export const listStoryKeys = (): readonly string[] =>
     .reverse();
 
 /** All of the author's words, which can be read without loading the story's world. */
-export function listWords({ title, question, answers, stops }: Partial<Scenario>): readonly string[] {
+export function listWords({ title, question, answers, stops, story }: Partial<Scenario>): readonly string[] {
   const steps = Array.isArray(stops) ? stops.map((stop) => !stop?.drafted && stop?.why) : [];
   const bet = Array.isArray(answers) ? answers.flatMap((answer) => [answer?.text, answer?.because]) : [];
-  return [title, ...steps, question, ...bet].filter((words) => typeof words === 'string');
+  return [title, story?.why?.text, story?.help?.text, ...steps, question, ...bet].filter(
+    (words) => typeof words === 'string',
+  );
 }
 
 /** Undefined unless the text is a story's file. Only `openSavedStory` validates the rest. */

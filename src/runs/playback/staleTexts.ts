@@ -1,10 +1,11 @@
 import { isSameList } from '#common/utils/values.ts';
+import { EXPLANATION_KEYS } from '#engine/simulation/scenarios/authorsText.ts';
 import { hasOtherOutcome } from '#engine/simulation/scenarios/baseline.ts';
 import { sortedJson } from '#engine/simulation/scenarios/json.ts';
 import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
 import { hasPresetStops, isSameRun } from './stops.ts';
 
-/* An author's remark, right answer or headline is a claim about one run, and is stale while the run differs from that one. */
+/* An author's remark, right answer, headline or explanation is a claim about one run, and is stale while the run differs from that one. */
 
 type Claim = { readonly stale?: true };
 type Origins = { readonly opened: Scenario; readonly preset: Scenario | undefined; readonly world: World };
@@ -13,7 +14,7 @@ type Origins = { readonly opened: Scenario; readonly preset: Scenario | undefine
 const writtenFor = new WeakMap<Claim, Scenario>();
 
 const listClaims = ({ stops = [], answers = [], story }: Partial<Scenario>): readonly Claim[] =>
-  [...stops, ...answers, ...(story ? [story] : [])].filter(({ stale }) => !stale);
+  [...stops, ...answers, story, story?.why, story?.help].flatMap((claim) => (claim && !claim.stale ? claim : []));
 
 /** Records that the new claims in `text` are about `scenario`, and that the existing ones are about their original. */
 export function recordOrigins(scenario: Scenario, text: Partial<Scenario>, { opened, preset }: Origins): void {
@@ -47,7 +48,15 @@ export function withStaleTextsMarked(scenario: Scenario, { opened, preset, world
   const markedAnswers = answers.map((answer) =>
     areOwnAnswers && answer.right ? mark(answer, (run) => !hasOtherOutcome(run, scenario, world)) : answer,
   );
-  const markedStory = story && mark(story, (run) => isSameRun(run, scenario));
+  const isThisRun = (run: Scenario) => isSameRun(run, scenario);
+  let markedStory = story && mark(story, isThisRun);
+  for (const key of EXPLANATION_KEYS) {
+    const marked = story?.[key] && mark(story[key], isThisRun);
+    if (marked === story?.[key]) continue;
+    const run = writtenFor.get(markedStory!);
+    markedStory = { ...markedStory!, [key]: marked };
+    if (run) writtenFor.set(markedStory, run);
+  }
   const changes = {
     ...(!isSameList(markedStops, stops) && { stops: markedStops }),
     ...(!isSameList(markedAnswers, answers) && { answers: markedAnswers }),

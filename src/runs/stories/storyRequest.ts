@@ -10,7 +10,7 @@ import { getExtendedUntilMs, viewingToMicros } from '../playback/playground.ts';
 export type StoryRequest = {
   readonly scenario: Scenario;
   readonly endMicros: Micros;
-  /** The meter that *Why?* asks about. Without it, the story is about the run's worst outcome. */
+  /** The meter that *Why?* asks about, or that an author chose. Without it, the story is about the run's worst outcome. */
   readonly outcomeId?: string | undefined;
   /** The run goes on after `endMicros`. */
   readonly isOngoing?: true;
@@ -36,7 +36,7 @@ export function toStoryRequest(scenario: Scenario, viewMs = 0): StoryRequest {
   const isEndFixed = story !== undefined && !story.stale && ownEndMicros >= lastMicros;
   const stepMicros = stops.flatMap(({ when }) => ('atMs' in when ? msToMicros(when.atMs) : []));
   const latestMicros = maxOf([ownEndMicros, isEndFixed ? 0 : endMicros, ...stepMicros]);
-  return cutRun(scenario, Math.min(latestMicros, msToMicros(DAY_MS)));
+  return { ...cutRun(scenario, Math.min(latestMicros, msToMicros(DAY_MS))), outcomeId: story?.outcomeId };
 }
 
 /** What *Why?* asks for: the story up to a moment, about a meter. */

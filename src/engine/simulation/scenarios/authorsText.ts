@@ -1,4 +1,4 @@
-import type { Scenario } from './types.ts';
+import type { Explanation, Scenario } from './types.ts';
 
 /** The title of a run that has neither a preset nor its author's headline. */
 export const UNTITLED = 'Untitled story';
@@ -6,6 +6,18 @@ export const UNTITLED = 'Untitled story';
 /** A story's headline may no longer be true once its run has changed. */
 export const getTitle = ({ title, story }: Scenario, preset?: Scenario): string =>
   story?.stale ? (preset?.title ?? UNTITLED) : title;
+
+/** The keys of a story's *Why* and *What helps*. */
+export const EXPLANATION_KEYS = ['why', 'help'] as const;
+
+/** For another end of the story, at which its *Why* and *What helps* may no longer be true. */
+export const withholdExplanations = <Story extends { readonly [key in 'why' | 'help']?: Explanation | undefined }>(
+  story: Story,
+): Story => ({
+  ...story,
+  ...(story.why && { why: { ...story.why, stale: true } }),
+  ...(story.help && { help: { ...story.help, stale: true } }),
+});
 
 /** What an edited story adds to its run, except for the names, which describe the system. */
 export function getStoryText({ title, stops, story, question, answers, by }: Scenario) {

@@ -1,5 +1,6 @@
 import { msToMicros } from '../kernel/time.ts';
 import type { Json, Parameters, ScriptEntry } from '../kernel/types.ts';
+import { withholdExplanations } from './authorsText.ts';
 import { canonicalScenario } from './canonical.ts';
 import { mapSides } from './compare.ts';
 import { isList, type JsonObject, sortedJson } from './json.ts';
@@ -84,7 +85,9 @@ export function endingAt(scenario: Scenario, untilMs: number): Scenario {
     untilMs,
     script: truncate(scenario.script),
     ...(stops && { stops: stops.filter(({ when }) => !('atMs' in when) || when.atMs <= untilMs) }),
-    ...(story && { story: story.endMs <= untilMs ? story : { endMs: untilMs, stale: true } }),
+    ...(story && {
+      story: story.endMs <= untilMs ? story : { ...withholdExplanations(story), endMs: untilMs, stale: true },
+    }),
     ...(opensAtMs !== undefined && opensAtMs <= untilMs && { opensAtMs }),
     ...(expects && {
       expects: expects.filter((expected) => {

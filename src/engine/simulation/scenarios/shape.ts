@@ -14,7 +14,15 @@ import { accept, describeValue, refuse } from './validation.ts';
 const MAX_DECISIONS = 5_000;
 const MAX_CODE_LENGTH = 10_000;
 
-export const MAX_TEXT_LENGTHS = { title: 200, by: 60, question: 600, answer: 300, because: 600, stop: 2_000 } as const;
+export const MAX_TEXT_LENGTHS = {
+  title: 200,
+  by: 60,
+  question: 600,
+  answer: 300,
+  because: 600,
+  stop: 2_000,
+  explanation: 1_000,
+} as const;
 export const MAX_STOPS = 20;
 export const MAX_STOP_TARGETS = 4;
 export const MAX_ANSWERS = 8;
@@ -152,9 +160,20 @@ const stop = v.strictObject(
   'expected an object with when and why',
 );
 
+const explanation = v.strictObject(
+  { text: text(MAX_TEXT_LENGTHS.explanation), stale: v.optional(trueOnly) },
+  'expected an object with text, and perhaps stale',
+);
+
 const story = v.strictObject(
-  { endMs: ms(MIN_UNTIL_MS), stale: v.optional(trueOnly) },
-  'expected an object with endMs, and perhaps stale',
+  {
+    endMs: ms(MIN_UNTIL_MS),
+    stale: v.optional(trueOnly),
+    outcomeId: v.optional(metricId),
+    why: v.optional(explanation),
+    help: v.optional(explanation),
+  },
+  'expected an object with endMs, and perhaps outcomeId, why, help and stale',
 );
 
 const expectationFor = (input: unknown) => (hasKey(input, 'figure') ? metricExpectation : invariantExpectation);
@@ -254,8 +273,14 @@ function unknownNestedKey(input: JsonObject) {
       if (unknown) return unknown;
     }
   }
-  const inStory = isJsonObject(input.story) && unknownKey(input.story, Object.keys(story.entries), 'story');
-  if (inStory) return inStory;
+  if (isJsonObject(input.story)) {
+    const { why, help } = input.story;
+    const inStory =
+      unknownKey(input.story, Object.keys(story.entries), 'story') ||
+      (isJsonObject(why) && unknownKey(why, Object.keys(explanation.entries), 'story.why')) ||
+      (isJsonObject(help) && unknownKey(help, Object.keys(explanation.entries), 'story.help'));
+    if (inStory) return inStory;
+  }
   const { compare, names } = input;
   for (const [nounId, given] of Object.entries(isJsonObject(names) ? names : {})) {
     const unknown = isJsonObject(given) && unknownKey(given, Object.keys(name.entries), `names.${nounId}`);
@@ -296,7 +321,7 @@ function describeMissingKey(path: readonly v.IssuePathItem[]): string {
   const isInSide = path.length > 2 && path[0]!.key === 'compare';
   const isInStory = path.length > 1 && path[0]!.key === 'story';
   const isInName = path.length > 2 && path[0]!.key === 'names';
-  const parent = isInSide ? side : isInStory ? story : isInName ? name : shape;
+  const parent = isInSide ? side : isInStory ? (path.length > 2 ? explanation : story) : isInName ? name : shape;
   const entries: Entries = nested !== undefined ? nested[1](last.input) : parent.entries;
   const schema = entries[String(last.key)];
   const asked = schema === undefined ? undefined : v.safeParse(schema, null).issues?.[0].message;

@@ -421,12 +421,21 @@ export type Stop<MetricId extends string = string> = {
   readonly drafted?: true;
 };
 
+/** An author's text, which is `stale` like a stop. */
+export type Explanation = { readonly text: string; readonly stale?: true };
+
 /** Marks a story that an author has edited. Its headline is the scenario's title, and its steps are the stops. */
 type EditedStory = {
   /** The story's figures cover the run up to here. */
   readonly endMs: number;
   /** The run has changed since the headline was written, so readers don't get it until its author reviews it. */
   readonly stale?: true;
+  /** The meter that the story is about. If the run has no such harm, that's its worst. */
+  readonly outcomeId?: string;
+  /** In place of the drafted *Why*. */
+  readonly why?: Explanation;
+  /** In place of the drafted *What helps*. */
+  readonly help?: Explanation;
 };
 
 /** `name` is the decision point at which the rule is called: `afterFailure`. */

@@ -21,7 +21,7 @@ import type { OpenedStory } from './openedStory.ts';
 import { StepList } from './StepList.tsx';
 import styles from './Story.module.css';
 import { StoryFrame } from './StoryFrame.tsx';
-import { Summary, Verdict } from './Summary.tsx';
+import { AuthorsTexts, Summary, Verdict } from './Summary.tsx';
 import { getStillAt, type TimedStop } from './steps.ts';
 import { tellStory } from './telling.ts';
 
@@ -89,7 +89,7 @@ export function StoryPlayer({ opened, stops, story, hasFailed, isEmbedded, siteM
   const { scenario, endMicros } = request;
   const { lang } = scenario;
   const { index: savedIndex, chosen, isRestored, goTo, bet, guardClick } = usePlace(!isEmbedded);
-  const { screens, steps, headline, isAuthored, hasByline, staleCount } = useMemo(
+  const { screens, steps, headline, why, help, isAuthored, hasByline, staleCount } = useMemo(
     () => tellStory(opened, stops, story),
     [opened, stops, story],
   );
@@ -192,6 +192,7 @@ export function StoryPlayer({ opened, stops, story, hasFailed, isEmbedded, siteM
           <>
             {hasBet && <Verdict scenario={scenario} chosen={chosen} />}
             {headline !== undefined && showHeadline(headline)}
+            {headline !== undefined && <AuthorsTexts {...{ why, help, lang }} />}
             {staleCount > 0 && (
               <p className={styles.small}>
                 The run has changed since this story was written, so we left out what may no longer be true.
@@ -200,7 +201,8 @@ export function StoryPlayer({ opened, stops, story, hasFailed, isEmbedded, siteM
             {story && headline === undefined && isAuthored && (
               <span className={styles.tag}>Measured in a simulation</span>
             )}
-            {story && <Summary story={story} isAside={headline !== undefined} />}
+            {story && <Summary {...{ story, why, help }} isAside={headline !== undefined} />}
+            {headline === undefined && <AuthorsTexts {...{ why, help, lang }} />}
             {headline === undefined && hasByline && renderByline(scenario)}
             {!isPlayground && <p className={styles.small}>A simulation. The picture shows how the run ended.</p>}
             {isPlayground && story === undefined && (

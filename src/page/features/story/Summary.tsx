@@ -2,10 +2,14 @@ import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { isGoodNews, type Story } from '#runs/stories/story.ts';
 import styles from './Story.module.css';
 import { StoryText } from './StoryText.tsx';
+import type { ToldText } from './telling.ts';
+
+type Texts = { readonly why?: ToldText | undefined; readonly help?: ToldText | undefined };
 
 /** Our account of the run. Below an author's headline, it's set apart as what we measured. */
-export function Summary({ story, isAside }: { readonly story: Story; readonly isAside: boolean }) {
-  const { headline, emphasis, detail, help: fix, meaning, system } = story;
+export function Summary({ story, why, help, isAside }: Texts & { readonly story: Story; readonly isAside: boolean }) {
+  const { headline, emphasis, detail, meaning, system } = story;
+  const paragraphs = [detail, ...[why, help].map((told) => (told?.isAuthors ? undefined : told?.text))];
   const start = headline.lastIndexOf(emphasis);
   const Headline = isAside ? 'p' : 'h2';
   const content = (
@@ -22,11 +26,11 @@ export function Summary({ story, isAside }: { readonly story: Story; readonly is
         )}
       </Headline>
       {meaning && <p className={styles.small}>{meaning}</p>}
-      {[detail, fix].map(
+      {paragraphs.map(
         (text, index) =>
           text && (
             <p key={text}>
-              <StoryText text={text} earlier={[headline, detail].slice(0, index + 1).join(' ')} />
+              <StoryText text={text} earlier={[headline, ...paragraphs].slice(0, index + 1).join(' ')} />
             </p>
           ),
       )}
@@ -41,6 +45,21 @@ export function Summary({ story, isAside }: { readonly story: Story; readonly is
       <span className={styles.tag}>Measured in a simulation</span>
       {content}
     </section>
+  );
+}
+
+/** Those of the two texts that an author wrote. They need no draft. */
+export function AuthorsTexts({ why, help, lang }: Texts & { readonly lang: string | undefined }) {
+  return Object.entries({ Why: why, 'What helps': help }).map(
+    ([label, told]) =>
+      told?.isAuthors && (
+        <section key={label} className={styles.explanation} aria-label={label}>
+          <span className={styles.tag}>{`${label}, in the author’s words`}</span>
+          <p dir="auto" lang={lang}>
+            {told.text}
+          </p>
+        </section>
+      ),
   );
 }
 

@@ -1,6 +1,6 @@
 import { formatCounted } from '#common/format/format.ts';
 import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
-import { UNTITLED } from '#engine/simulation/scenarios/authorsText.ts';
+import { UNTITLED, withholdExplanations } from '#engine/simulation/scenarios/authorsText.ts';
 import type { LinkView, OpenedLink } from '#engine/simulation/scenarios/linkFormat.ts';
 import type { AnswerOption, Scenario, Stop } from '#engine/simulation/scenarios/types.ts';
 import { getValidStops, hasPresetStops } from '#runs/playback/stops.ts';
@@ -28,6 +28,7 @@ export function openStory({ scenario, view }: Pick<OpenedLink, 'scenario' | 'vie
   // Until its headline is confirmed, a story's end follows the link.
   const isLonger = isPlayground && story?.stale && request.endMicros > msToMicros(story.endMs);
   const withheld = isLonger && {
+    story: withholdExplanations(story),
     ...(stops && { stops: withholdSteps(stops) }),
     ...(answers && { answers: withholdRightAnswer(answers) }),
   };
@@ -84,7 +85,8 @@ export function hasStoryBet(opened: OpenedStory): boolean {
 /** How many of the author's texts wait for a review. */
 export function countStaleTexts(scenario: Scenario): number {
   const { stops = [], answers = [], story } = scenario;
-  const texts = [...stops.filter(({ drafted }) => !drafted), ...answers, findOwnHeadline(scenario) ? story : undefined];
+  const headline = findOwnHeadline(scenario) ? story : undefined;
+  const texts = [...stops.filter(({ drafted }) => !drafted), ...answers, headline, story?.why, story?.help];
   return texts.filter((text) => text?.stale).length;
 }
 

@@ -1,4 +1,3 @@
-import { maxOf } from '#common/utils/math.ts';
 import { plainText } from '#engine/narration/wording.ts';
 import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { Micros } from '#engine/simulation/kernel/types.ts';
@@ -48,21 +47,47 @@ export function withStep(steps: readonly TimedStop[], before: TimedStop | undefi
   return changed.sort((a, b) => a.when.atMs - b.when.atMs);
 }
 
+const findAt = (steps: readonly TimedStop[], { when }: TimedStop) => steps.find((step) => step.when.atMs === when.atMs);
+
+/** Adds those whose moment is free, for as long as there's room. */
+const withAdded = (steps: readonly TimedStop[], added: readonly TimedStop[]) =>
+  added.reduce((all, step) => (findAt(all, step) ? all : withStep(all, undefined, step)), steps);
+
+/** For a story about another harm. The author's steps stay, and so does the deletion of a step that both drafts have. */
+export function replaceDraftedSteps(
+  steps: readonly TimedStop[],
+  before: readonly TimedStop[],
+  drafted: readonly TimedStop[],
+) {
+  const isDeleted = (step: TimedStop) => findAt(before, step)?.why === step.why && !findAt(steps, step);
+  const kept = steps.filter((step) => !step.drafted || findAt(drafted, step));
+  return refreshDraftedSteps(
+    withAdded(
+      kept,
+      drafted.filter((step) => !isDeleted(step)),
+    ),
+    drafted,
+  );
+}
+
 /**
- * Brings the steps that the author hasn't rewritten up to date. If the run no longer has one of them, it has taken
- * another course, so the draft's steps follow the last step that is still true.
+ * Brings the steps that the author hasn't rewritten up to date. If the draft no longer has one of them, the draft's
+ * steps fill the gap between the true steps around it. The run may have taken another course, so they also follow the last.
  */
 export function refreshDraftedSteps(steps: readonly TimedStop[], drafted: readonly TimedStop[]): readonly TimedStop[] {
-  const findAt = (list: readonly TimedStop[], { when }: TimedStop) => list.find((step) => step.when.atMs === when.atMs);
   const kept = steps.flatMap((step) => {
     if (!step.drafted) return step;
     const current = step.stale ? undefined : findAt(drafted, step);
     return current ? { ...step, why: current.why } : [];
   });
   if (kept.length === steps.length) return kept;
-  const lastTrueMs = maxOf([-1, ...kept.flatMap(({ when, stale }) => (stale ? [] : when.atMs))]);
-  const added = drafted.filter((step) => step.when.atMs > lastTrueMs && !findAt(kept, step));
-  return added.reduce<readonly TimedStop[]>((all, step) => withStep(all, undefined, step), kept);
+  const trueSteps = kept.filter(({ stale }) => !stale);
+  const getGap = ({ when }: TimedStop) => trueSteps.filter((step) => step.when.atMs < when.atMs).length;
+  const openGaps = [...steps.filter((step) => !findAt(kept, step)).map(getGap), trueSteps.length];
+  return withAdded(
+    kept,
+    drafted.filter((step) => openGaps.includes(getGap(step))),
+  );
 }
 
 /** `stops` must be up to date with `draft`, because anyone can write a link that calls a stop drafted. */

@@ -1,4 +1,5 @@
 import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { Explanation } from '#engine/simulation/scenarios/types.ts';
 import type { Story } from '#runs/stories/story.ts';
 import { countStaleTexts, findCurrentHeadline, hasStoryBet, isAuthored, type OpenedStory } from './openedStory.ts';
 import {
@@ -10,6 +11,9 @@ import {
   toShownSteps,
 } from './steps.ts';
 
+/** A *Why* or a *What helps*. An author's is shown exactly as it was typed, and never as measured. */
+export type ToldText = { readonly text: string; readonly isAuthors: boolean };
+
 /** What a reader gets. */
 type Telling = {
   /** A number is the moment of some steps. A bet comes first, and the summary then waits until after the steps. */
@@ -17,12 +21,19 @@ type Telling = {
   readonly steps: readonly ShownStep[];
   /** Undefined if the story has the draft's. */
   readonly headline: string | undefined;
+  readonly why: ToldText | undefined;
+  readonly help: ToldText | undefined;
   readonly isAuthored: boolean;
   /** Anyone may have changed the run, so it bears its author's name only beside words that they have confirmed. */
   readonly hasByline: boolean;
   /** How many texts are left out, because they may no longer be true. */
   readonly staleCount: number;
 };
+
+function chooseText(own: Explanation | undefined, drafted: string | undefined): ToldText | undefined {
+  if (own && !own.stale) return { text: own.text, isAuthors: true };
+  return drafted ? { text: drafted, isAuthors: false } : undefined;
+}
 
 /** Combines the author's words with our draft, which is undefined until it's ready, and for any run but a playground's. */
 export function tellStory(
@@ -40,11 +51,17 @@ export function tellStory(
   const moments = listStepMoments(steps);
   const told = hasStoryBet(opened) ? (['bet', ...moments, 'summary'] as const) : (['summary', ...moments] as const);
   const headline = findCurrentHeadline(opened);
-  const isAllWithheld = scenario.story?.stale && told[0] !== 'bet' && steps.every(({ kind }) => kind !== 'author');
+  const why = chooseText(scenario.story?.why, draft?.why);
+  const help = chooseText(scenario.story?.help, draft?.help);
+  const hasOwnWords =
+    told[0] === 'bet' || why?.isAuthors || help?.isAuthors || steps.some(({ kind }) => kind === 'author');
+  const isAllWithheld = scenario.story?.stale && !hasOwnWords;
   return {
     screens: draft ? [...told, 'comparison'] : told,
     steps,
     headline,
+    why,
+    help,
     isAuthored: hasAuthor,
     hasByline: hasAuthor && !isAllWithheld,
     staleCount: countStaleTexts({ ...scenario, stops }),

@@ -1,13 +1,24 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { getFirstVersion } from '#engine/simulation/scenarios/migrations/workVersions.ts';
+import { endingAt } from '#engine/simulation/scenarios/scenario.ts';
+import { checkShape } from '#engine/simulation/scenarios/shape.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { applyEdits, toEdits, withAllConfirmed, withEnd } from '#page/features/authoring/story/edits.ts';
 import { countStaleTexts, hasUnfinishedBet, listOwnStops, openStory } from '#page/features/story/openedStory.ts';
-import { refreshDraftedSteps, type TimedStop, toDraftedStops } from '#page/features/story/steps.ts';
+import {
+  refreshDraftedSteps,
+  replaceDraftedSteps,
+  type TimedStop,
+  toDraftedStops,
+} from '#page/features/story/steps.ts';
 import { tellStory } from '#page/features/story/telling.ts';
 import { hasBet } from '#page/state/bets.ts';
-import { getLoadedPreset, loadCatalogue } from '#page/state/catalogues.ts';
+import { getLoadedPreset, getLoadedWorld, loadCatalogue } from '#page/state/catalogues.ts';
 import { createLink } from '#page/state/links.ts';
 import { openLink } from '#page/state/openLink.ts';
+import { listWords } from '#page/state/savedStories.ts';
+import { withStaleTextsMarked } from '#runs/playback/staleTexts.ts';
+import { draftStory } from '#runs/stories/draftStory.ts';
 import type { Story } from '#runs/stories/story.ts';
 
 beforeAll(() => loadCatalogue('work-queue'));
@@ -26,6 +37,8 @@ const drafted = (atMs: number, why: string, flags = {}) => step(atMs, why, { dra
 const NO_STEPS = { stops: undefined, unmet: [] };
 
 const DRAFT = {
+  why: 'Nobody noticed.',
+  help: 'Health checks.',
   steps: [
     { kind: 'action', atMicros: 10_000_000, subject: '', text: 'Worker 1 crashed.' },
     { kind: 'ending', atMicros: 30_000_000, subject: '', text: 'No job was lost.' },
@@ -124,6 +137,101 @@ describe('steps that the author hasn’t rewritten', () => {
     const fresh = [drafted(1, 'A crash.'), drafted(4, 'A fix.'), drafted(5, 'Ours.'), drafted(9, 'None lost.')];
     const steps = [fresh[0]!, mine, drafted(7, 'Two lost.', { stale: true })];
     expect(refreshDraftedSteps(steps, fresh)).toEqual([fresh[0], fresh[1], mine, fresh[3]]);
+  });
+
+  it('follow a draft that has moved one of them', () => {
+    const fresh = [drafted(1, 'Deleted.'), drafted(4, 'Moved.')];
+    const [first, last] = [step(2, 'Mine.'), step(9, 'Mine too.')];
+    expect(refreshDraftedSteps([first, drafted(3, 'Old.'), last], fresh)).toEqual([first, fresh[1], last]);
+  });
+
+  it('are those of another harm once the author chooses it', () => {
+    const before = [drafted(1, 'Deleted.'), drafted(2, 'A crash.'), drafted(5, 'Late.'), drafted(9, 'Two late.')];
+    const fresh = [before[0]!, before[1]!, drafted(3, 'Twice.'), drafted(5, 'Again.'), drafted(9, 'Two twice.')];
+    const mine = step(5, 'Mine.');
+    expect(replaceDraftedSteps([before[1]!, mine, before[3]!], before, fresh)).toEqual([
+      fresh[1],
+      fresh[2],
+      mine,
+      fresh[4],
+    ]);
+  });
+});
+
+describe('an author’s harm, “Why” and “What helps”', () => {
+  const why = { text: 'We <b>retried</b> {twice}.\nThen *again*.' };
+  const help = { text: 'A key.' };
+  const story = { endMs: 30_000, outcomeId: 'duplicates', why, help };
+  const getFlags = ({ story }: Scenario) => [story!.why!.stale, story!.help!.stale];
+
+  it.each([{ outcomeId: 'duplicates' }, { why }, { help }])(
+    'need version 5 of links and of opened lessons: %j',
+    (own) => {
+      const opened = open({ story: { endMs: 30_000, ...own } });
+      const scenario = applyEdits(opened, NO_STEPS, toEdits(opened, undefined));
+      const reopened = openLink(createLink(scenario)!);
+      expect(createLink(scenario)).toContain('&d=5.');
+      expect(reopened.ok && reopened.value.scenario.story).toEqual({ endMs: 30_000, ...own });
+      expect(getFirstVersion({ kind: 'lessons', value: [{ lesson: { format: 1, cards: [{ run: scenario }] } }] })).toBe(
+        5,
+      );
+    },
+  );
+
+  it('reach a reader as the author’s, also without a draft', () => {
+    expect(tell({ story: { endMs: 30_000, why } })).toMatchObject({
+      why: { ...why, isAuthors: true },
+      help: { text: DRAFT.help, isAuthors: false },
+    });
+    expect(tellStory(open({ story }), undefined, undefined).help).toEqual({ ...help, isAuthors: true });
+    expect(listWords({ story })).toEqual([why.text, help.text]);
+  });
+
+  it('give way to the draft when they are cleared, and stay when the harm changes', () => {
+    const opened = open({ story });
+    const edits = { ...toEdits(opened, undefined), why: { text: ' \n' }, outcomeId: 'lost' };
+    expect(applyEdits(opened, NO_STEPS, edits).story).toEqual({ endMs: 30_000, outcomeId: 'lost', help });
+  });
+
+  it('are withheld while the run differs', () => {
+    const { scenario } = open({ story });
+    const origins = { opened: scenario, preset: undefined, world: getLoadedWorld('work-queue')! };
+    const changed = withStaleTextsMarked({ ...scenario, seed: 99 }, origins);
+    expect(getFlags(changed)).toEqual([true, true]);
+    expect(tell(changed)).toMatchObject({
+      why: { text: DRAFT.why, isAuthors: false },
+      staleCount: 2,
+      hasByline: false,
+    });
+    expect(withStaleTextsMarked({ ...changed, seed: scenario.seed }, origins).story).toEqual(story);
+  });
+
+  it('are withheld at another end, until they are confirmed', () => {
+    const opened = open({ story });
+    const edits = withEnd(toEdits(opened, undefined), 50_000);
+    expect(getFlags(applyEdits(opened, NO_STEPS, edits))).toEqual([true, true]);
+    expect(getFlags(endingAt(opened.scenario, 20_000))).toEqual([true, true]);
+    expect(getFlags(open({ story: { ...story, stale: true } }, 40_000).scenario)).toEqual([true, true]);
+    expect(applyEdits(opened, NO_STEPS, withAllConfirmed(edits)).story).toEqual({ ...story, endMs: 50_000 });
+  });
+
+  it('choose the story’s subject, unless the run has no such harm', () => {
+    const script = [{ atMs: 7_000, do: 'set', parameter: 'failureProbability', value: 0.8 }];
+    const draft = (outcomeId: string) => draftStory(open({ script, story: { endMs: 20_000, outcomeId } }).request);
+    expect(open({ story }).request.outcomeId).toBe('duplicates');
+    expect(draft('no-such-meter')).toEqual(draftStory(open({ script }, 20_000).request));
+  });
+
+  it.each([
+    [{ why: 'Because.' }, 'story.why', 'expected an object with text'],
+    [{ why: {} }, 'story.why.text', 'is missing: expected text of 1 to 1000 characters'],
+    [{ help: { text: 'x'.repeat(1_001) } }, 'story.help.text', 'expected text of 1 to 1000 characters'],
+    [{ help: { txt: 'A key.' } }, 'story.help', 'txt'],
+    [{ outcomeId: 7 }, 'story.outcomeId', 'expected the id'],
+  ])('are refused if they are malformed (%#)', (own, where, expected) => {
+    const result = checkShape(JSON.parse(JSON.stringify({ ...open().scenario, story: { endMs: 30_000, ...own } })));
+    expect(!result.ok && result.problem.sentence).toContain(where);
+    expect(!result.ok && result.problem.sentence).toContain(expected);
   });
 });
 

@@ -3,10 +3,10 @@ import type { Json } from '../types.ts';
 
 /**
  * Versions of the blob format (JSON, raw deflate, base64url). Version 2 marks fields that Lockstep 1.0.0 doesn't know,
- * version 3 one that 1.4.0 doesn't know, and version 4 those that 1.11.0 doesn't know, so that it asks for an update
- * instead of reporting an unknown key.
+ * version 3 one that 1.4.0 doesn't know, version 4 those that 1.11.0 doesn't know, and version 5 those that 1.12.0
+ * doesn't know, so that it asks for an update instead of reporting an unknown key.
  */
-export const BLOB_FORMATS = ['1', '2', '3', '4'] as const;
+export const BLOB_FORMATS = ['1', '2', '3', '4', '5'] as const;
 
 /** Longer remarks need version 4. */
 const MAX_FORMAT_3_REMARK_LENGTH = 300;
@@ -28,7 +28,12 @@ const needsFormat4 = ({ format, story, names, stops, answers, cards, start }: Js
   listObjects(answers).some(({ stale }) => stale) ||
   listObjects(cards).some(({ run }) => isJsonObject(run) && needsFormat4(run));
 
+export const needsFormat5 = ({ story, cards }: JsonObject): boolean =>
+  (isJsonObject(story) && (story.outcomeId ?? story.why ?? story.help) !== undefined) ||
+  listObjects(cards).some(({ run }) => isJsonObject(run) && needsFormat5(run));
+
 export function getBlobFormat(content: JsonObject): (typeof BLOB_FORMATS)[number] {
+  if (needsFormat5(content)) return '5';
   if (needsFormat4(content)) return '4';
   if (content.finding !== undefined) return '3';
   return needsFormat2(content) ? '2' : '1';

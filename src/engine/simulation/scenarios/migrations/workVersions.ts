@@ -1,7 +1,8 @@
-import { isObject } from '#common/utils/values.ts';
+import { isJsonObject } from '../json.ts';
+import { needsFormat5 } from './blobFormat.ts';
 
 /** Raise it for a new kind of entry or a new program, which an older page would call damage. Keep reading the old ones. */
-export const WORK_VERSION = 4;
+export const WORK_VERSION = 5;
 
 /** The kinds that came after version 1. A file gets the lowest version that fits, so that older pages open it if they can. */
 const FIRST_VERSIONS: { readonly [kind: string]: number } = {
@@ -17,7 +18,8 @@ const FIRST_VERSIONS: { readonly [kind: string]: number } = {
 };
 
 export function getFirstVersion({ kind, value }: { readonly kind: string; readonly value: unknown }): number {
-  const hasNewLesson =
-    kind === 'lessons' && Array.isArray(value) && value.some(({ lesson }) => isObject(lesson) && lesson.format === 2);
-  return hasNewLesson ? 4 : (FIRST_VERSIONS[kind] ?? 1);
+  const lessons =
+    kind === 'lessons' && Array.isArray(value) ? value.map(({ lesson }) => lesson).filter(isJsonObject) : [];
+  if (lessons.some(needsFormat5)) return 5;
+  return lessons.some(({ format }) => format === 2) ? 4 : (FIRST_VERSIONS[kind] ?? 1);
 }

@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useEffectEvent, useMemo, useState } from 'react';
+import { type ReactNode, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import { formatMoment } from '#common/format/clock.ts';
 import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
@@ -14,6 +14,7 @@ import {
   getStillAt,
   getStopMicros,
   refreshDraftedSteps,
+  replaceDraftedSteps,
   type TimedStop,
   toDraftedStops,
   toShownSteps,
@@ -28,6 +29,7 @@ import { applyEdits, type Edits, getEarliestEndMs, toEdits, withAllConfirmed, wi
 import { StaleNotice, TextField } from './fields.tsx';
 import { StepFields } from './StepFields.tsx';
 import styles from './StoryEditor.module.css';
+import { ExplanationField, HarmField } from './SummaryFields.tsx';
 import { useDraft } from './useDraft.ts';
 
 type Props = {
@@ -44,7 +46,7 @@ type Props = {
   readonly children?: ReactNode;
 };
 
-/** The one editor for a run's headline, steps, bet, names and author. */
+/** The one editor for a run's headline, explanations, steps, bet, names and author. */
 export function StoryEditor(props: Props) {
   const original = useTimedStops(props.opened);
   return original && <Editor {...props} original={original} />;
@@ -86,13 +88,17 @@ function Editor({ opened, original, atMs, onChange, children, ...frame }: Props 
     update((edits) => ({ ...edits, steps: withStep(edits.steps ?? steps, before, step) }));
   const report = useEffectEvent(onChange);
   useEffect(() => report(scenario, isByUser), [scenario, isByUser]);
+  const lastStory = useRef(story);
   useEffect(() => {
-    if (drafted === undefined) return;
-    setState(({ edits, isByUser }) => ({
-      edits: { ...edits, steps: edits.steps && refreshDraftedSteps(edits.steps, drafted) },
-      isByUser,
-    }));
-  }, [drafted]);
+    if (story === undefined) return;
+    const before = lastStory.current ?? story;
+    lastStory.current = story;
+    const refresh = (steps: readonly TimedStop[]) =>
+      before.outcomeId === story.outcomeId
+        ? refreshDraftedSteps(steps, toDraftedStops(story))
+        : replaceDraftedSteps(steps, toDraftedStops(before), toDraftedStops(story));
+    setState(({ edits, isByUser }) => ({ edits: { ...edits, steps: edits.steps && refresh(edits.steps) }, isByUser }));
+  }, [story]);
 
   function addStep(): void {
     setMicros(freeMicros);
@@ -147,6 +153,9 @@ function Editor({ opened, original, atMs, onChange, children, ...frame }: Props 
             </Button>
           </p>
         )}
+        {story && (
+          <HarmField story={story} chosenId={edits.outcomeId} onChange={(outcomeId) => change({ outcomeId })} />
+        )}
         <TextField
           label="Headline"
           isOneLine
@@ -166,6 +175,20 @@ function Editor({ opened, original, atMs, onChange, children, ...frame }: Props 
           <summary>Use your own names for the system’s parts</summary>
           <NameFields scenario={scenario} onChange={(names) => change({ names })} />
         </details>
+        <ExplanationField
+          label="Why"
+          prompt="Why did it happen?"
+          own={edits.why}
+          drafted={story?.why}
+          onChange={(why) => change({ why })}
+        />
+        <ExplanationField
+          label="What helps"
+          prompt="What would keep it from happening again?"
+          own={edits.help}
+          drafted={story?.help}
+          onChange={(help) => change({ help })}
+        />
         <section>
           <h2 className={styles.label}>Steps</h2>
           {steps.length === 0 && (

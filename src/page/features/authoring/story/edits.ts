@@ -1,9 +1,9 @@
 import { maxOf } from '#common/utils/math.ts';
 import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
-import { UNTITLED } from '#engine/simulation/scenarios/authorsText.ts';
+import { UNTITLED, withholdExplanations } from '#engine/simulation/scenarios/authorsText.ts';
 import { findAuthorName } from '#engine/simulation/scenarios/migrations/authorName.ts';
 import { MAX_STOPS } from '#engine/simulation/scenarios/shape.ts';
-import type { AnswerOption, Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { AnswerOption, Explanation, Scenario } from '#engine/simulation/scenarios/types.ts';
 import { getEntryMicros } from '#runs/playback/editableScenario.ts';
 import { getExtendedUntilMs } from '#runs/playback/playground.ts';
 import { isAnswerCurrent } from '../../../state/bets.ts';
@@ -21,10 +21,13 @@ import { sanitizeText } from '../sanitizeText.ts';
 
 export type Bet = { readonly question: string; readonly answers: readonly AnswerOption[] };
 
-/** A story as it stands in the editor's fields, so any text may be empty. An undefined headline or steps are the draft's. */
+/** A story as it stands in the editor's fields, so any text may be empty. What is undefined is the draft's. */
 export type Edits = {
   readonly headline: string | undefined;
   readonly isHeadlineStale: boolean;
+  readonly outcomeId: string | undefined;
+  readonly why?: Explanation | undefined;
+  readonly help?: Explanation | undefined;
   readonly steps: readonly TimedStop[] | undefined;
   readonly bet: Bet | undefined;
   readonly by: string;
@@ -39,6 +42,9 @@ export function toEdits(opened: OpenedStory, steps: Edits['steps']): Edits {
   return {
     headline,
     isHeadlineStale: headline !== undefined && story?.stale === true,
+    outcomeId: story?.outcomeId,
+    why: story?.why,
+    help: story?.help,
     steps,
     bet: hasQuestion(opened)
       ? { question, answers: isAnswerCurrent(scenario) ? answers : withholdRightAnswer(answers) }
@@ -50,6 +56,9 @@ export function toEdits(opened: OpenedStory, steps: Edits['steps']): Edits {
 }
 
 const clean = (text = ''): string | undefined => sanitizeText(text) || undefined;
+
+const cleanExplanation = (own: Explanation | undefined): Explanation | undefined =>
+  own && clean(own.text) ? { ...own, text: clean(own.text)! } : undefined;
 
 const cleanSteps = (steps: readonly TimedStop[]): readonly TimedStop[] =>
   steps.flatMap((step) => (clean(step.why) ? { ...step, why: clean(step.why)! } : []));
@@ -63,7 +72,8 @@ function cleanAnswers(answers: readonly AnswerOption[]): readonly AnswerOption[]
 
 /** The valid scenario that tells the story. Empty texts are left out. */
 export function applyEdits({ scenario, isPlayground }: OpenedStory, original: OwnSteps, edits: Edits): Scenario {
-  const { steps, bet, endMs } = edits;
+  const { steps, bet, endMs, outcomeId } = edits;
+  const [why, help] = [edits.why, edits.help].map(cleanExplanation);
   const headline = clean(edits.headline);
   const question = clean(bet?.question);
   const answers = cleanAnswers(bet?.answers ?? []);
@@ -71,7 +81,13 @@ export function applyEdits({ scenario, isPlayground }: OpenedStory, original: Ow
     ...scenario,
     untilMs: isPlayground ? getExtendedUntilMs(scenario, msToMicros(endMs)) : scenario.untilMs,
     title: headline ?? getLoadedPreset(scenario.preset)?.title ?? UNTITLED,
-    story: { endMs, ...(headline && edits.isHeadlineStale && { stale: true }) },
+    story: {
+      endMs,
+      ...(headline && edits.isHeadlineStale && { stale: true }),
+      ...(outcomeId && { outcomeId }),
+      ...(why && { why }),
+      ...(help && { help }),
+    },
     // Untouched stops keep their conditions.
     stops:
       steps &&
@@ -97,7 +113,7 @@ export const getEarliestEndMs = ({ script }: Scenario, { steps = [] }: Edits): n
 
 /** Another end makes another run, so all of the author's words need a review. */
 export const withEnd = (edits: Edits, endMs: number): Edits => ({
-  ...edits,
+  ...withholdExplanations(edits),
   endMs,
   isHeadlineStale: edits.headline !== undefined,
   steps:
@@ -113,6 +129,8 @@ const confirm = <Text extends { readonly stale?: true }>({ stale: _, ...text }: 
 export const withAllConfirmed = (edits: Edits): Edits => ({
   ...edits,
   isHeadlineStale: false,
+  why: edits.why && confirm(edits.why),
+  help: edits.help && confirm(edits.help),
   steps: edits.steps?.map((step) => (step.drafted ? step : confirm(step))),
   bet: edits.bet && { ...edits.bet, answers: edits.bet.answers.map(confirm) },
 });

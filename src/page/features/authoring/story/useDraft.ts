@@ -7,10 +7,14 @@ import { type StoryDraft, useStory } from '../../session/analysis/useStory.ts';
 /** Debounces a name, so that typing it replays the run once. */
 const TYPING_PAUSE_MS = 300;
 
-const toRequest = (scenario: Scenario): StoryRequest => ({ scenario, endMicros: msToMicros(scenario.story!.endMs) });
-const identify = ({ names, story }: Scenario): string => JSON.stringify([names, story!.endMs]);
+const toRequest = (scenario: Scenario): StoryRequest => ({
+  scenario,
+  endMicros: msToMicros(scenario.story!.endMs),
+  outcomeId: scenario.story!.outcomeId,
+});
+const identify = ({ names, story }: Scenario): string => JSON.stringify([names, story!.endMs, story!.outcomeId]);
 
-/** The draft of an edited story. Only its names and its end change that, and the last draft stays until the next is ready. */
+/** The draft of an edited story. Only its names, its end and its harm change that, and the last draft stays until the next is ready. */
 export function useDraft(scenario: Scenario, isDrafted: boolean): StoryDraft & { readonly request: StoryRequest } {
   const [request, setRequest] = useState(() => toRequest(scenario));
   const wanted = identify(scenario);

@@ -1,0 +1,52 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { applyEdits, toEdits } from '#page/features/authoring/story/edits.ts';
+import { listOwnStops, type OpenedStory, openStory } from '#page/features/story/openedStory.ts';
+import { refreshDraftedSteps, type TimedStop, toDraftedStops } from '#page/features/story/steps.ts';
+import { tellStory } from '#page/features/story/telling.ts';
+import { loadCatalogue } from '#page/state/catalogues.ts';
+import { type OpenLinkResult, openLink } from '#page/state/openLink.ts';
+import { openSavedStory } from '#page/state/savedStories.ts';
+import { getWorldModule } from '#page/state/worldModules.ts';
+import { draftStory } from '#runs/stories/draftStory.ts';
+import type { Story } from '#runs/stories/story.ts';
+import STORIES from '../../../released/stories/1.12.0.json' with { type: 'json' };
+
+const WORLDS = ['work-queue', 'distribution', 'replicated-queue'] as const;
+
+beforeAll(() => Promise.all(WORLDS.flatMap((world) => [loadCatalogue(world), getWorldModule(world).load()])));
+
+function open(result: OpenLinkResult): OpenedStory {
+  if (!result.ok) throw new Error(JSON.stringify(result));
+  return openStory(result.value);
+}
+
+/** What a later release might draft: other words, at other moments. */
+const reword = (draft: Story): Story => ({
+  ...draft,
+  headline: 'Another headline.',
+  steps: draft.steps.map((step) => ({ ...step, atMicros: step.atMicros - 1_000, text: 'Another step.' })),
+});
+
+describe.each(STORIES)('a story of 1.12.0 with $name', ({ typed, link, stored }) => {
+  it.each([
+    ['link', () => openLink(link.replace('#/story', '#/play'))],
+    ['saved text', () => openSavedStory(JSON.parse(stored))],
+  ])('keeps its author’s words in its %s, whatever we draft', (_, read) => {
+    const opened = open(read());
+    const stops = listOwnStops(opened) as readonly TimedStop[] | undefined;
+    const today = draftStory(opened.request);
+    for (const draft of [today, reword(today)]) {
+      const told = tellStory(opened, stops, draft);
+      expect(told).toMatchObject({ headline: typed.headline, staleCount: 0, hasByline: true });
+      expect(told.steps.flatMap(({ kind, text }) => (kind === 'author' ? text : []))).toEqual(typed.steps);
+      expect(told.steps.some(({ kind }) => kind === 'measured')).toBe(true);
+      expect(told.screens[0]).toBe(typed.bet ? 'bet' : 'summary');
+
+      const edits = toEdits(opened, stops && refreshDraftedSteps(stops, toDraftedStops(draft)));
+      const { title, question, answers, story, stops: saved = [] } = applyEdits(opened, { stops, unmet: [] }, edits);
+      expect({ question, answers }).toEqual(typed.bet ?? {});
+      expect([title, story]).toEqual([opened.scenario.title, opened.scenario.story]);
+      expect(saved.filter(({ drafted }) => !drafted)).toEqual((stops ?? []).filter(({ drafted }) => !drafted));
+    }
+  });
+});

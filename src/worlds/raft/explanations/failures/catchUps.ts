@@ -52,6 +52,8 @@ export const snapshotLoop: RaftFailure = {
     const window = getLargerWindow(parameters);
     return {
       cause: `${describeLag(catchUp, run)} By the time it had a snapshot, the leader had committed up to ${formatCounted(perTransfer, 'more entry', 'more entries')}. But the leader compacts its log every ${formatCounted(snapshotEveryEntries, 'entry', 'entries')} and keeps ${kept === 0 ? 'none' : `only ${formatCount(kept)}`}, so the follower needed another snapshot.`,
+      explanation:
+        'A server that is far behind gets a full copy of the leader’s data. By the time that copy arrived, the leader had discarded the changes that came next. So the server needed yet another copy.',
       fixes: [
         { id: 'keep-more-entries', changes },
         // A longer log only delays the next snapshot if the follower gets its entries too slowly.
@@ -72,6 +74,8 @@ export const followerFallsBehind: RaftFailure = {
     const { maxEntriesPerAppend, maxInFlightAppends } = parameters;
     return {
       cause: `${describeLag(catchUp, run)} The leader sends it only ${formatCounted(maxInFlightAppends, 'message')} of ${formatCounted(maxEntriesPerAppend, 'entry', 'entries')} per round trip, and commits more than that in the same time.`,
+      explanation:
+        'The leader sends a server only so many changes at a time, and then waits for its answer. New changes came in faster than that, so the server couldn’t catch up.',
       fixes: [getLargerWindow(parameters, HEADROOM)],
     };
   },

@@ -2,7 +2,7 @@ import { formatExactMs, formatMs } from '#common/format/duration.ts';
 import { formatCounted } from '#common/format/format.ts';
 import { HEADROOM, SECOND_MS, timeoutFor } from '#engine/failures/formulas.ts';
 import type { Params } from '../../model/parameters.ts';
-import { AVAILABILITY_HARMS, WAIT_HARMS } from './harmGroups.ts';
+import { AVAILABILITY_HARMS, describeFate, WAIT_HARMS, withOutage } from './harmGroups.ts';
 import { getEndedTenures, getLeaderAt, getSetbackTimes, outnumbersFaults } from './leadership.ts';
 import {
   FAST_DISK_MS,
@@ -64,7 +64,7 @@ function describeStall({ durationMs, parameters: { diskSyncMs, diskSyncJitterMs 
 export const diskStallElections: RaftFailure = {
   id: 'disk-stall-elections',
   harms: AVAILABILITY_HARMS,
-  detect(run) {
+  detect(run, harmId) {
     const stalls = findStalls(run);
     if (stalls[0] === undefined) return undefined;
     const { durationMs, parameters, fault } = stalls[0];
@@ -79,6 +79,10 @@ export const diskStallElections: RaftFailure = {
       parameters.duringDiskWrites === 'nothing' ? 'Heartbeats and votes' : 'Votes and the followers’ answers';
     return {
       cause: `${describeStall(stalls[0])}. ${waiting} wait for the disk, and the shortest election timeout is ${formatExactMs(parameters.electionTimeoutMinMs)}. The servers started ${formatCounted(run.metric('elections'), 'election')}.`,
+      explanation: withOutage(
+        'A server waits for its disk before it answers the others. A disk took so long that they gave up waiting and called an election.',
+        harmId,
+      ),
       // Each of several stalls does too little of the harm to pass the removal test.
       fault: stalls.every((stall) => stall.fault === fault) ? fault : undefined,
       fixes: [
@@ -95,7 +99,7 @@ export const diskStallElections: RaftFailure = {
 export const grayFailure: RaftFailure = {
   id: 'gray-failure',
   harms: [...WAIT_HARMS, 'operationsUnknown'],
-  detect(run) {
+  detect(run, harmId) {
     const fault = run
       .findFaults('hangDisk')
       .find(
@@ -106,6 +110,7 @@ export const grayFailure: RaftFailure = {
     if (fault === undefined) return undefined;
     return {
       cause: `Because of ${fault.text}, that leader could commit nothing for ${formatMs(fault.durationMs)}. It sends heartbeats while its disk writes, so no follower replaced it.`,
+      explanation: `The leader’s disk hung, so it couldn’t save anything. But it kept telling the other servers that it was alive, so they didn’t replace it, and requests ${describeFate(harmId)}.`,
       fault,
       fixes: [{ id: 'heartbeats-wait-for-disk', changes: { duringDiskWrites: 'nothing' }, trades: AVAILABILITY_HARMS }],
       advice: DISK_ADVICE,
@@ -124,6 +129,8 @@ export const slowCommits: RaftFailure = {
     if (durationMs <= Math.max(FAST_DISK_MS, getRoundTripMs(parameters))) return undefined;
     return {
       cause: `${describeStall(slowest!)}. Each commit waits for the disks of a majority.`,
+      explanation:
+        'A write is confirmed only once a majority of the servers have it on disk. A slow disk held that up, so requests had to wait.',
       fault,
       fixes: [
         getSlowestWriteMs(parameters) > FAST_DISK_MS && { id: 'dedicated-disk', changes: withFastDisk(parameters) },

@@ -7,7 +7,7 @@ import { power } from '#engine/simulation/kernel/mathematics.ts';
 import type { Params } from '../../model/parameters.ts';
 import type { RaftTraceEntry } from '../../model/types.ts';
 import { canReach, getPeriodAt, getVoters } from './connectivity.ts';
-import { AVAILABILITY_HARMS } from './harmGroups.ts';
+import { AVAILABILITY_HARMS, withOutage } from './harmGroups.ts';
 import { getEndedTenures, getLeaderAt, getSetbackTimes, outnumbersFaults } from './leadership.ts';
 import {
   FAST_DISK_MS,
@@ -65,7 +65,7 @@ function getNetworkAdvice(slowLink: RaftFault | undefined, canTimersFit: boolean
 export const electionStorm: RaftFailure = {
   id: 'election-storm',
   harms: AVAILABILITY_HARMS,
-  detect(run) {
+  detect(run, harmId) {
     const tight = getSetbackTimes(run)
       .map((atMs) => getNetworkAt(run, atMs))
       .filter(({ parameters, roundTripMs }) => {
@@ -81,6 +81,10 @@ export const electionStorm: RaftFailure = {
     const disk = writeMs > FAST_DISK_MS ? `, a disk write up to ${formatMs(writeMs)}` : '';
     return {
       cause: `${fault ? `Because of ${fault.text}, a` : 'A'} round trip takes up to ${formatMs(roundTripMs)}${disk}, and heartbeats are ${formatExactMs(parameters.heartbeatIntervalMs)} apart. The shortest election timeout is only ${formatExactMs(parameters.electionTimeoutMinMs)}, so servers give up on leaders and elections too early.`,
+      explanation: withOutage(
+        `A server calls an election after as little as ${formatExactMs(parameters.electionTimeoutMinMs)} without a leader’s message. Messages came too slowly for that, so servers gave up too early.`,
+        harmId,
+      ),
       fault: tight.every((other) => other.fault === fault) ? fault : undefined,
       fixes,
       advice: getNetworkAdvice(fault, fixes.some(Boolean) && getSafeTimeoutMs(roundTripMs) <= MAX_ELECTION_TIMEOUT_MS),
@@ -98,7 +102,7 @@ const getSilenceProbability = ({ messageLossProbability, electionTimeoutMinMs, h
 export const packetLossElections: RaftFailure = {
   id: 'packet-loss-elections',
   harms: AVAILABILITY_HARMS,
-  detect(run) {
+  detect(run, harmId) {
     const lossy = getSetbackTimes(run).filter(
       (atMs) => getSilenceProbability(run.getParametersAt(atMs)) >= MIN_SILENCE_PROBABILITY,
     );
@@ -110,6 +114,10 @@ export const packetLossElections: RaftFailure = {
     const { messageLossProbability, electionTimeoutMinMs, heartbeatIntervalMs } = parameters;
     return {
       cause: `${formatShare(messageLossProbability)} of the messages get lost, including heartbeats and votes. Heartbeats are ${formatExactMs(heartbeatIntervalMs)} apart, and servers give up on each other after ${formatExactMs(electionTimeoutMinMs)} of silence or more.`,
+      explanation: withOutage(
+        'A server can’t tell lost messages from a dead leader, so it calls an election. Its messages for that can get lost too.',
+        harmId,
+      ),
       fixes: [...getTimerFixes(parameters, getRoundTripMs(parameters)), !parameters.preVote && PRE_VOTE],
       advice: 'Repair the network. Timers can bridge a few lost heartbeats, but not this much loss.',
     };
@@ -119,7 +127,7 @@ export const packetLossElections: RaftFailure = {
 export const splitVote: RaftFailure = {
   id: 'split-vote',
   harms: AVAILABILITY_HARMS,
-  detect(run) {
+  detect(run, harmId) {
     const parameters = getSetbackTimes(run)
       .map((atMs) => run.getParametersAt(atMs))
       .find((period) => getSpreadMs(period) < getElectionMs(period) / 2);
@@ -131,6 +139,10 @@ export const splitVote: RaftFailure = {
       : `“Random election timeouts” is off, and every server waits ${formatMs(minMs)}`;
     return {
       cause: `${setting}. So several servers ask for votes at the same time, and each votes for itself. ${formatCounted(failedTerms, 'term')} had no winner.`,
+      explanation: withOutage(
+        'A leader needs the votes of a majority. Several servers called an election at the same time and each voted for itself, so nobody won.',
+        harmId,
+      ),
       fixes: [
         {
           id: 'random-timeouts',
@@ -168,6 +180,10 @@ export const disruptiveServer: RaftFailure = {
       : 'A higher term deposes any leader that hears of it.';
     return {
       cause: `After ${fault.text}, ${run.name(election.address)} missed the leader’s heartbeats. “Pre-vote” is off, so it started term ${election.data.term} ${timeLink(election)}. ${effect}`,
+      explanation: withOutage(
+        `${run.capitalisedName(election.address)} stopped hearing from the leader, and called an election. The leader was fine, but it must step down once it hears of a newer election.`,
+        harmId,
+      ),
       // The violation is proof enough, and another fault may change the leader anyway.
       fault: !isViolation && campaigns.every((campaign) => campaign.fault === fault) ? fault : undefined,
       fixes: [PRE_VOTE],

@@ -10,8 +10,8 @@ import { findBlockingRule } from '#engine/simulation/kernel/network.ts';
 import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../../model/parameters.ts';
 import { type ClusterPeriod, getPeriodAt, getVoters } from './connectivity.ts';
-import { AVAILABILITY_HARMS, WAIT_HARMS } from './harmGroups.ts';
-import { getEndedTenures, type Tenure } from './leadership.ts';
+import { AVAILABILITY_HARMS, describeFate, WAIT_HARMS, withOutage } from './harmGroups.ts';
+import { getEndedTenures, getTenures, type Tenure } from './leadership.ts';
 import { procedures } from './procedures.ts';
 import {
   getFailoverMs,
@@ -55,7 +55,7 @@ const isByPassingPause = ({ leader, fault }: Failover): boolean =>
 export const pauseElections: RaftFailure = {
   id: 'pause-elections',
   harms: AVAILABILITY_HARMS,
-  detect(run) {
+  detect(run, harmId) {
     const paused = getFailovers(run).filter(isByPassingPause);
     const endedMostTenures = paused.length > getEndedTenures(run).length / 2;
 
@@ -67,6 +67,10 @@ export const pauseElections: RaftFailure = {
     const { electionTimeoutMinMs } = paused[0]!.parameters;
     return {
       cause: `The leader was frozen ${formatTimes(paused.length)}, for up to ${formatMs(longestMs)}. A frozen leader sends no heartbeats, and the shortest election timeout is ${formatExactMs(electionTimeoutMinMs)}.`,
+      explanation: withOutage(
+        'The leader froze more than once, and a frozen leader looks just like a dead one. So the other servers gave up on it and elected another.',
+        harmId,
+      ),
       advice: formatProcedure(procedures['find-pauses']),
       expectedDelayMs: getTotalGapMs(paused) + getRediscoveryMs(run),
     };
@@ -97,12 +101,16 @@ function isBlockedByOldLeader({ leader, toMs, gapMs, parameters }: Failover, run
 export const deafLeader: RaftFailure = {
   id: 'deaf-leader',
   harms: AVAILABILITY_HARMS,
-  detect(run) {
+  detect(run, harmId) {
     const blocked = getFailovers(run).find((failover) => isBlockedByOldLeader(failover, run));
     if (blocked === undefined) return undefined;
     const { fault, leader } = blocked;
     return {
       cause: `After ${fault.text}, ${run.name(leader)} heard from no majority, and could commit nothing. “Check quorum” is off, so it stayed leader, and its heartbeats kept the others from electing a new one.`,
+      explanation: withOutage(
+        'A leader needs answers from a majority, and this one no longer got them. But some servers still heard it, so they saw no reason to elect another.',
+        harmId,
+      ),
       fixes: [{ id: 'check-quorum', changes: { checkQuorum: true } }],
     };
   },
@@ -154,6 +162,7 @@ export const electionGap: RaftFailure = {
 
     return {
       cause: describeElectionGap(gap),
+      explanation: explainElectionGap(gap, harmId, run),
       // The trace shows which fault began a gap. That it also caused a far longer wait needs a replay without it.
       fault: clientsWaitedLonger ? fault : undefined,
       fixes: [findShorterTimersFix(gap)],
@@ -183,4 +192,18 @@ function describeElectionGap({ fault, parameters, isForced, gapCount, clientsWai
   if (gapCount > 1) sentences.push(`That was the longest of ${gapCount} such gaps.`);
   if (clientsWaitedLonger) sentences.push(`A client tries the next server only after its timeout of ${clientTimeout}.`);
   return sentences.join(' ');
+}
+
+function explainElectionGap(gap: ElectionGap, harmId: string, run: RaftEvidence): string {
+  if (gap.isPlanned) return withOutage('The election was started on purpose, and even that takes a moment.', harmId);
+  const successor = getTenures(run).find(({ fromMs }) => fromMs >= gap.toMs)?.leader;
+  const recovery =
+    successor === undefined || successor === gap.leader
+      ? 'Servers that lose touch with their leader first wait a moment, in case it comes back. Only then can they elect another.'
+      : 'The system recovered as it should. The servers noticed that they had lost touch with their leader, and elected a new one.';
+  if (gap.clientsWaitedLonger)
+    return `${recovery} But a client tries another server only when its own timeout runs out.`;
+  if (harmId === 'operationsUnknown' || WAIT_HARMS.some((id) => id === harmId))
+    return `${recovery} Requests in that gap ${describeFate(harmId)}.`;
+  return recovery;
 }

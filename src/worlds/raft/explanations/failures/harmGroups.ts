@@ -35,3 +35,14 @@ export const AVAILABILITY_HARMS = [
   'operationsUnknown',
   ...WAIT_HARMS,
 ] as const;
+
+/** What became of the requests that the cluster couldn't serve. */
+export const describeFate = (harmId: string): string =>
+  harmId === 'operationsUnknown' ? 'went unanswered' : 'had to wait';
+
+/** Continues an explanation of why no leader could work, up to the harm. Elections are a harm of their own. */
+export function withOutage(explanation: string, harmId: string): string {
+  if (harmId === 'elections' || harmId === 'leaderChanges') return explanation;
+  if (harmId === 'leaderlessMs') return `${explanation} Until a leader is in charge, nothing new can be saved.`;
+  return `${explanation} Meanwhile, requests ${describeFate(harmId)}.`;
+}

@@ -24,10 +24,13 @@ const MAX_DELIVERIES = 20;
 /** No fix polls more often than this. */
 const USUAL_POLL_MS = SECOND_MS;
 
+const describeTakeBack = (harmId: string): string =>
+  harmId === 'deadLetters' ? 'counted a failed try. A job with no tries left is set aside' : 'handed the job out again';
+
 export const visibilityTooShort: RaftFailure = {
   id: 'visibility-too-short',
   harms: ['jobsDoneTwice', 'deadLetters'],
-  detect(run) {
+  detect(run, harmId) {
     const [longest] = run.attempts
       .map(({ fromMs, workMs }) => {
         const parameters = run.getParametersAt(fromMs);
@@ -40,6 +43,7 @@ export const visibilityTooShort: RaftFailure = {
     const { parameters, workMs, neededMs } = longest;
     return {
       cause: `A job takes up to ${formatMs(workMs)}, and committing its delivery and its result up to ${formatMs(neededMs - workMs)} more. The visibility timeout is ${formatExactMs(parameters.visibilityTimeoutMs)}, so the queue takes the job back before it is finished.`,
+      explanation: `The queue gives a worker ${formatExactMs(parameters.visibilityTimeoutMs)} to report a job as done. A job needed longer, so the queue assumed that its worker had died, and ${describeTakeBack(harmId)}.`,
       fixes: [
         neededMs < MAX_VISIBILITY_MS && {
           id: 'longer-visibility',
@@ -65,6 +69,7 @@ export const tooFewAttempts: RaftFailure = {
     const needed = probability < 1 ? Math.ceil(log(TOLERATED_SHARE) / log(probability)) : Infinity;
     return {
       cause: `${formatShare(failureProbability || probability)} of the attempts fail, and a job goes to the dead-letter queue after ${formatCounted(maxReceiveCount, 'delivery', 'deliveries')}.`,
+      explanation: `A job gets ${formatCounted(maxReceiveCount, 'try', 'tries')}. If its last try fails, the queue sets it aside, and no worker gets it again.`,
       fixes: [
         needed > maxReceiveCount &&
           needed <= MAX_DELIVERIES && { id: 'more-attempts', changes: { maxReceiveCount: needed } },
@@ -78,7 +83,7 @@ export const redelivery: RaftFailure = {
   id: 'redelivery',
   harms: ['jobsDoneTwice', 'deadLetters'],
   isGeneral: true,
-  detect(run) {
+  detect(run, harmId) {
     for (const fault of run.findFaults([...SILENCING_FAULTS, 'hangDisk'])) {
       const attempt = run.attempts.find(({ address, jobId, fromMs, toMs }) => {
         const parameters = run.getParametersAt(fromMs);
@@ -92,6 +97,7 @@ export const redelivery: RaftFailure = {
       const isLast = maxReceiveCount === 1;
       return {
         cause: `After ${fault.text}, the queue got no result for job ${attempt.jobId} within the visibility timeout of ${formatExactMs(visibilityTimeoutMs)}. ${isLast ? '“Maximum deliveries” is 1, so the job became a dead letter.' : 'So it delivered the job again.'}`,
+        explanation: `The queue didn’t hear in time that a job was done. It can’t know how far a silent worker got, so it assumed the worst and ${describeTakeBack(harmId)}.`,
         fault,
         advice: `A queue can’t tell a silent worker from a crashed one. Make the job idempotent${isLast ? ', and allow several deliveries' : ''}.`,
       };
@@ -113,6 +119,7 @@ export const noWorkers: RaftFailure = {
     if (workers.some(({ address }) => isWorking(address))) return undefined;
     return {
       cause: `${workers.length === 0 ? 'No worker is running' : 'No running worker can reach the leader'}, so the jobs stay in the queue.`,
+      explanation: `The queue keeps each job until a worker asks for it. No worker ${workers.length === 0 ? 'is running' : 'can reach the leader'}, so the jobs pile up.`,
       advice: 'The queue keeps the jobs. Bring the workers back, and alert on the age of the oldest job.',
     };
   },
@@ -128,6 +135,7 @@ export const slowPolling: RaftFailure = {
     if (resting.length === 0 || pollIntervalMs <= run.usualJobMs) return undefined;
     return {
       cause: `A worker that finds the queue empty waits ${formatExactMs(pollIntervalMs)} before it asks again. Jobs wait while ${formatCounted(resting.length, 'worker is', 'workers are')} idle.`,
+      explanation: `A worker that finds the queue empty rests for ${formatExactMs(pollIntervalMs)} before it asks again. Nothing wakes it, so jobs that arrive meanwhile have to wait.`,
       fixes: [pollIntervalMs > USUAL_POLL_MS && { id: 'shorter-polling', changes: { pollIntervalMs: USUAL_POLL_MS } }],
       advice: 'Let idle workers ask more often, or let the queue hold their request until a job arrives.',
     };
@@ -149,6 +157,7 @@ export const backlog: RaftFailure = {
     const workers = capacityFor(load);
     return {
       cause: `A job takes about ${formatMs(jobMs)}, including the commits of its delivery and its result. The arriving jobs would keep ${formatNumber(round1(load))} workers busy, and ${formatCounted(running, 'is', 'are')} running.`,
+      explanation: `A worker does one job at a time, and needs about ${formatMs(jobMs)} for it. Jobs arrived faster than ${formatCounted(running, 'worker')} could finish them, so they piled up.`,
       fixes: [workers > parameters.workers && { id: 'more-workers', changes: { workers } }],
       advice: 'Run enough workers to keep them about 70% busy, and replace those that fail.',
     };

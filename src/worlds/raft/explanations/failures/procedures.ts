@@ -4,18 +4,27 @@ import type { FixTexts } from '#engine/failures/failureTexts.ts';
 export const procedures = {
   'lease-read': {
     name: 'Read from the leader while it holds a lease',
+    phrase: 'Let the leader answer reads alone for a short time',
+    term: 'lease reads',
+    soThat: 'a read needn’t wait for the other servers',
     steps: 'If your store offers it, this saves the round trip to a majority for each read.',
     price:
       'It relies on the servers’ clocks. After a long freeze or with clock drift, a replaced leader can still return an old value.',
   },
   'read-any-member': {
     name: 'Read from any server, where an old value is acceptable',
+    phrase: 'Let any server answer a read from its own copy',
+    term: 'stale reads',
+    soThat: 'reads work without a leader',
     steps: 'Such a read needs no leader and no quorum. It does nothing for writes.',
-    price: 'A server that is cut off can be far behind. Never decide about a lock or a leader from such a read.',
+    price:
+      'A server that is cut off can return a very old value. Never decide about a lock or a leader from such a read.',
   },
   'retry-repeatable': {
     name: 'Retry without a key, if a repeat is harmless (at least once)',
-    price: 'The write can be applied twice, and a late copy can overwrite a newer value.',
+    phrase: 'Send a request again if no answer comes',
+    term: 'at-least-once delivery',
+    price: 'A request can be carried out twice. A late copy can also overwrite a newer value.',
   },
   'keep-close': {
     name: 'Keep the leader, a majority and the clients close together',

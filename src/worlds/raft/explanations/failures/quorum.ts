@@ -16,7 +16,7 @@ import {
   getVoters,
   type QuorumLoss,
 } from './connectivity.ts';
-import { AVAILABILITY_HARMS } from './harmGroups.ts';
+import { AVAILABILITY_HARMS, withOutage } from './harmGroups.ts';
 import { getEndedTenures } from './leadership.ts';
 import { procedures } from './procedures.ts';
 import { getFailoverMs, getRediscoveryMs, getWorstMs } from './timing.ts';
@@ -56,12 +56,16 @@ function findLossWithJoiner(addition: RaftFault, run: RaftEvidence): QuorumLoss 
 export const unreachableJoiner: RaftFailure = {
   id: 'unreachable-joiner',
   harms: AVAILABILITY_HARMS,
-  detect(run) {
+  detect(run, harmId) {
     for (const fault of run.findFaults('addServer')) {
       const loss = findLossWithJoiner(fault, run);
       if (loss === undefined) continue;
       return {
         cause: `“New servers catch up first” is off. So after ${fault.text}, that server counted as a voter, although the leader couldn’t reach it. ${describeShortfall(loss.period)}`,
+        explanation: withOutage(
+          'A leader needs a majority of the servers. A new server counted as one of them although it couldn’t be reached, so too few could vote.',
+          harmId,
+        ),
         fault,
         fixes: [{ id: 'learner-first', changes: { learnersFirst: true } }],
       };
@@ -84,7 +88,7 @@ function wouldCompleteMajority(removed: Address, period: ClusterPeriod): boolean
 export const shrunkenReplicaSet: RaftFailure = {
   id: 'shrunken-replica-set',
   harms: AVAILABILITY_HARMS,
-  detect(run) {
+  detect(run, harmId) {
     const loss = findWorstLoss(run);
     if (loss === undefined) return undefined;
     const lastPeriod = getPeriodAt(run, loss.toMs - 1);
@@ -93,6 +97,10 @@ export const shrunkenReplicaSet: RaftFailure = {
     if (removal === undefined) return undefined;
     return {
       cause: describeRemoval(removal, lastPeriod, run),
+      explanation: withOutage(
+        'A leader needs a majority of the servers. One that could have made up that majority had been removed, so it no longer had a vote.',
+        harmId,
+      ),
       advice:
         'Never let the membership fall below three: keep a failed server as a member until its replacement is there. In Service Fabric, set TargetReplicaSetSize to 5 and MinReplicaSetSize to 3.',
       overAtMs: loss.toMs,
@@ -172,7 +180,7 @@ export const noQuorum: RaftFailure = {
   id: 'no-quorum',
   harms: AVAILABILITY_HARMS,
   isGeneral: true,
-  detect(run) {
+  detect(run, harmId) {
     const outage = findQuorumOutage(run);
     if (outage === undefined) return undefined;
     if (!outage.isOngoing && !explainsLeaderlessTime(run)) return undefined;
@@ -182,6 +190,7 @@ export const noQuorum: RaftFailure = {
     // No `fault` is returned: where several share the harm, a replay without one of them would discard the detection.
     return {
       cause: describeQuorumOutage(outage, run),
+      explanation: withOutage(explainShortfall(outage.period), harmId),
       advice: getQuorumAdvice(outage),
       overAtMs: maxOf(losses.map(({ toMs }) => toMs)),
       expectedDelayMs: getQuorumlessMs(run) + electionsMs + getRediscoveryMs(run),
@@ -220,6 +229,18 @@ function describeShortfall(period: ClusterPeriod): string {
   if (reached === 0) return voters.length === 1 ? 'The only server was unavailable.' : 'No server was available.';
   if (reached >= majority) return 'During a membership change, both the old and the new voters need a majority.';
   return `A majority takes ${majority} of the ${voters.length} servers, but no more than ${reached} could work together.`;
+}
+
+function explainShortfall(period: ClusterPeriod): string {
+  const voters = getVoters(period);
+  const reached = countCooperating(period, voters);
+  const majority = getMajoritySize(voters.length);
+  if (voters.length === 1) return 'There was only one server, so no other could take over from it.';
+  if (reached >= majority)
+    return 'While servers are added or removed, a leader needs a majority of both the old and the new group. Nobody had both.';
+  const left =
+    ['None of them was working', 'Each was down or on its own'][reached] ?? `Only ${reached} could work together`;
+  return `A leader needs a majority, which is ${majority} of the ${voters.length} servers. ${left}, so nobody could lead.`;
 }
 
 function getQuorumAdvice({ replacedVoters, period, initialFaults }: QuorumOutage): string {

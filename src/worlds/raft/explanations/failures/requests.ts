@@ -8,7 +8,7 @@ import { areConnected } from '#engine/simulation/kernel/network.ts';
 import type { Params } from '../../model/parameters.ts';
 import { getLargerWindow } from './catchUps.ts';
 import { getPeriodAt } from './connectivity.ts';
-import { AVAILABILITY_HARMS, RESULT_HARMS, WAIT_HARMS } from './harmGroups.ts';
+import { AVAILABILITY_HARMS, describeFate, RESULT_HARMS, WAIT_HARMS } from './harmGroups.ts';
 import { getEndedTenures, getLeaderAt, getTenures } from './leadership.ts';
 import { procedures } from './procedures.ts';
 import { getFailoverMs, getRequestMs, getRoundTripMs, getWorstMs } from './timing.ts';
@@ -44,6 +44,7 @@ export const retryDuplicates: RaftFailure = {
         : `“Retries” is “${delivery === 'atLeastOnce' ? 'At-least-once' : 'At-most-once'}”, so requests carry no idempotency key, and the cluster can’t tell`;
     return {
       cause: `${sources.join(' ')} ${gap} a repeated request from a new one.`,
+      explanation: `${retry ? 'A client that gets no answer can’t know whether its request arrived, so it sends it again.' : 'The network can deliver a request twice.'} The servers couldn’t tell a repeat from a new request, so they carried out both.`,
       fixes: [
         { id: 'idempotency-key', changes: { delivery: 'exactlyOnce', replicatesSessions: true } },
         run.metric('jobsDoneTwice') > 0 && { id: 'deduplicate', changes: { idempotencyKeys: true } },
@@ -55,7 +56,7 @@ export const retryDuplicates: RaftFailure = {
 export const clientTimeoutTooShort: RaftFailure = {
   id: 'client-timeout-too-short',
   harms: ['operationsUnknown', ...WAIT_HARMS],
-  detect(run) {
+  detect(run, harmId) {
     const timedOut = [...run.all('operationRetried'), ...run.all('operationUnknown')].filter((entry) => {
       const atMs = getEntryMs(entry);
       const parameters = run.getParametersAt(atMs);
@@ -67,6 +68,7 @@ export const clientTimeoutTooShort: RaftFailure = {
     const requestMs = getRequestMs(parameters);
     return {
       cause: `A write takes two round trips and the disks’ time: up to ${formatMs(requestMs)}. The client timeout is ${formatExactMs(parameters.clientTimeoutMs)}, so clients stop waiting for requests that the cluster is still committing.`,
+      explanation: `A client waits only ${formatExactMs(parameters.clientTimeoutMs)} for an answer, but the servers can need ${formatMs(requestMs)} to agree on a write. So clients ${harmId === 'operationsUnknown' ? 'gave up on' : 'lost time starting over with'} requests that were still under way.`,
       fixes: [{ id: 'longer-client-timeout', changes: { clientTimeoutMs: timeoutFor(requestMs) } }],
     };
   },
@@ -75,7 +77,7 @@ export const clientTimeoutTooShort: RaftFailure = {
 export const replicationWindow: RaftFailure = {
   id: 'replication-window',
   harms: [...WAIT_HARMS, 'operationsUnknown'],
-  detect(run) {
+  detect(run, harmId) {
     const getWindow = (period: Params) => period.maxEntriesPerAppend * period.maxInFlightAppends;
     const getDemand = (period: Params) => period.clients * period.operationsOpenMost + period.workers;
     const parameters = run.periods.find((period) => getDemand(period) > HEADROOM * getWindow(period));
@@ -85,6 +87,7 @@ export const replicationWindow: RaftFailure = {
     const { maxEntriesPerAppend, maxInFlightAppends } = parameters;
     return {
       cause: `Up to ${getDemand(parameters)} requests are in flight at a time, but the leader sends each follower only ${formatCounted(maxInFlightAppends, 'message')} of ${formatCounted(maxEntriesPerAppend, 'entry', 'entries')} per round trip. The slowest commits took ${formatMs(commitMs)}.`,
+      explanation: `The leader copies only so many writes at a time to the other servers, and then waits for their answer. More than that came in, so requests ${describeFate(harmId)}.`,
       fixes: [getLargerWindow(parameters)],
     };
   },
@@ -93,7 +96,7 @@ export const replicationWindow: RaftFailure = {
 export const readsWaitForCommit: RaftFailure = {
   id: 'reads-wait-for-commit',
   harms: [...WAIT_HARMS, 'operationsUnknown'],
-  detect(run) {
+  detect(run, harmId) {
     const tenure = getTenures(run).find(({ leader, term, fromMs, toMs }) => {
       const parameters = run.getParametersAt(fromMs);
       if (parameters.noOpAtTermStart || !['readIndex', 'lease'].includes(parameters.readMode)) return false;
@@ -104,6 +107,7 @@ export const readsWaitForCommit: RaftFailure = {
     if (tenure === undefined) return undefined;
     return {
       cause: `A new leader answers no read until it has committed an entry of its own term. “No-op entry at the start of a term” is off, so in term ${tenure.term} reads waited for somebody to write.`,
+      explanation: `A new leader can’t be sure that its data is up to date until it has saved a write of its own. Nobody wrote anything for a while, so reads ${describeFate(harmId)}.`,
       fixes: [{ id: 'no-op-entry', changes: { noOpAtTermStart: true } }],
     };
   },
@@ -131,6 +135,8 @@ export const noRetry: RaftFailure = {
     if (unknown === undefined || run.metric('commits') === 0) return undefined;
     return {
       cause: `“Retries” is “At-most-once”, so a client gives up after ${formatMs(run.setting('clientTimeoutMs', unknown.id))} without an answer, or when its leader steps down. It can’t know whether the request was applied.`,
+      explanation:
+        'A client sends each request only once, so that it can’t run twice. When no confirmation came, the client gave up, without knowing whether the request had been carried out.',
       fixes: [
         {
           id: 'idempotency-key',
@@ -146,7 +152,7 @@ export const clientCutOff: RaftFailure = {
   id: 'client-cut-off',
   harms: [...WAIT_HARMS, 'operationsUnknown'],
   isGeneral: true,
-  detect(run) {
+  detect(run, harmId) {
     const clients = [...new Set(run.all('operationInvoked').map(({ address }) => address))].filter((address) =>
       address.startsWith('client'),
     );
@@ -162,6 +168,10 @@ export const clientCutOff: RaftFailure = {
       if (client === undefined) continue;
       return {
         cause: `After ${fault.text}, ${run.name(client)} was out of touch with the leader for up to ${formatMs(durationMs)}.`,
+        explanation:
+          command.do === 'pause'
+            ? `${run.capitalisedName(client)} was frozen, so it couldn’t send anything or read an answer. Its requests ${describeFate(harmId)}.`
+            : `The servers still had a leader, but ${run.name(client)} couldn’t reach it. Only the leader can confirm a write, so that client’s requests ${describeFate(harmId)}.`,
         fault,
         advice:
           'Only the leader can commit a write, and no setting of the cluster changes that. Give the client a deadline, and decide what it does without the cluster.',
@@ -189,6 +199,7 @@ export const lostMessage: RaftFailure = {
     const tries = failedShare === 0 ? lost.length : Math.ceil(log(RARE_SHARE) / log(failedShare));
     return {
       cause: `The network lost ${formatCounted(lost.length, 'request or reply', 'requests or replies')}. A client notices that only when its timeout of ${formatExactMs(clientTimeoutMs)} runs out, and then retries.`,
+      explanation: `Nothing tells a client that its request or the answer got lost. It waits ${formatExactMs(clientTimeoutMs)} before it tries again, so each such loss made a request that much slower.`,
       advice: 'The retry did its job, and the delay is its cost. If messages get lost often, repair the network.',
       expectedDelayMs: tries * (clientTimeoutMs + getRequestMs(parameters)),
     };
@@ -211,6 +222,8 @@ export const quorumLatency: RaftFailure = {
       extraTrips > 0 ? ' During a change of leader, it also waits for the election, and is redirected.' : '';
     return {
       cause: `${reason} round trip takes up to ${formatMs(roundTripMs)}. A write needs one from the client to the leader, and one from the leader to a majority.${change}`,
+      explanation:
+        'A write travels from the client to the leader, on to a majority of the servers, and all the way back. On a slow network, those trips add up to a long wait.',
       fault,
       advice: formatProcedure(procedures['keep-close']),
       expectedDelayMs: (2 + extraTrips) * roundTripMs,

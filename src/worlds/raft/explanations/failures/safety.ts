@@ -23,6 +23,7 @@ export const raftRuleOff: RaftFailure = {
     if (rules.length === 0 || !hasDamagedLog(run)) return undefined;
     return {
       cause: rules.map(({ label, unsafe }) => `“${label}” is off, so ${unsafe!.false}.`).join(' '),
+      explanation: `The servers stay in agreement only if they follow all of their safety rules. They skipped ${rules.length === 1 ? 'one' : 'some'}, so they could lose a confirmed write or disagree about what had happened.`,
       fixes: [
         {
           id: 'restore-rule',
@@ -43,6 +44,8 @@ export const wipedDisk: RaftFailure = {
     if (fault === undefined || !hasDamagedLog(run)) return undefined;
     return {
       cause: `Because of ${fault.text}, that server forgot its votes and the entries that it had confirmed. It still counted as a member.`,
+      explanation:
+        'The servers count on each other to remember every vote and every write. One lost its disk but still took part, so the others relied on things that it had forgotten.',
       fault,
       advice: `Never start a member with an empty disk under its old identity. ${procedures['replace-member'].name}.`,
     };
@@ -67,6 +70,10 @@ export const staleRead: RaftFailure = {
     const parameters = run.getParametersAt(getEntryMs(read));
     return {
       cause: `A read returned an outdated value ${timeLink(violation)}. ${describeReadMode(run, parameters, atMs)}`,
+      explanation:
+        parameters.readMode === 'stale'
+          ? 'Any server may answer a read from its own copy, without asking the others. One hadn’t heard of the latest write, so it returned an old value.'
+          : 'A leader answered a read from its own copy, without checking that it was still in charge. Another had taken over and saved a newer write, so the value was out of date.',
       fixes: [{ id: 'read-index', changes: { readMode: 'readIndex' }, trades: AVAILABILITY_HARMS }],
     };
   },

@@ -3,7 +3,7 @@ import { timeoutFor } from '#engine/failures/formulas.ts';
 import { getEntryMs } from '#engine/narration/runEvents.ts';
 import { timeLink } from '#engine/narration/wording.ts';
 import { EXPIRING_CLAIM_ADVICE, expiringClaim, getLongestJobSilenceMs } from './fixes.ts';
-import { findOpenJobs, formatInterruption, STOP_KINDS } from './jobs.ts';
+import { describeInterruption, findOpenJobs, formatInterruption, STOP_KINDS } from './jobs.ts';
 import type { SharedStateEvidence, SharedStateFailure } from './types.ts';
 
 /* A claim that expires too soon, or too late. */
@@ -36,6 +36,7 @@ export const claimTooShort: SharedStateFailure = {
       : `${app} still had it`;
     return {
       cause: `A claim lasts ${formatExactMs(claimTimeoutMs)}, and a job takes ${formatExactMs(processingMs)}. The claim on job ${expiry.data.itemId} expired ${timeLink(expiry)}, although ${state}. So it was taken again.`,
+      explanation: `An app marks a job as taken, and that mark expires after ${formatExactMs(claimTimeoutMs)}. ${interruption ? `One app did its job, but ${describeInterruption(interruption)} before it could say so` : 'One app needed longer than that'}. So the job looked free, and was done again.`,
       fixes: [
         claimTimeoutMs < timeoutFor(silenceMs) &&
           !interruption && { id: 'longer-claim', changes: { claimTimeoutMs: timeoutFor(silenceMs) } },
@@ -58,6 +59,7 @@ export const claimTooLong: SharedStateFailure = {
     const { claim, interruption } = orphan;
     return {
       cause: `${run.capitalisedName(claim.data.by)} marked job ${claim.data.itemId} as taken, and ${formatInterruption(interruption)}. No other app may take it for ${formatExactMs(claimTimeoutMs)}.`,
+      explanation: `An app marked a job as taken, and ${describeInterruption(interruption)} before finishing it. That mark lasts ${formatExactMs(claimTimeoutMs)}, and the job has to wait until then for another app.`,
       fixes: [claimTimeoutMs > timeoutFor(getLongestJobSilenceMs(run)) && expiringClaim(run)],
       advice: EXPIRING_CLAIM_ADVICE,
     };

@@ -19,13 +19,14 @@ const findWaits = (run: SharedStateEvidence, kind: 'select' | 'update') =>
 export const lockConvoy: SharedStateFailure = {
   id: 'lock-convoy',
   harms: ['lockWaitMs', 'overdue'],
-  detect(run) {
+  detect(run, harmId) {
     const [wait] = findWaits(run, 'select');
     if (wait === undefined) return undefined;
     return {
       cause:
         `With “FOR UPDATE”, every app asks for the first new row, and waits for its lock, as ${run.name(wait.data.by)} did ${timeLink(wait)}. ` +
         'So only one works at a time.',
+      explanation: `Every app asks for the same job, and the first one locks it until it’s done. The others wait for that lock instead of taking the next job, so only one app works at a time${harmId === 'overdue' ? ' and jobs pile up' : ''}.`,
       fixes: [skipLocked(run)],
     };
   },
@@ -50,6 +51,8 @@ export const writeConflicts: SharedStateFailure = {
         cause:
           `${run.capitalisedName(start.address)} began a like ${timeLink(start)}, and its update was refused ${conflicts.length} times. ` +
           `With “${check}”, it has to start again whenever another app commits first.`,
+        explanation:
+          'An app has to start over whenever another app changes the count first. One app lost that race again and again, so its like is still waiting.',
         fixes: [ATOMIC_UPDATE],
       };
     }
@@ -70,6 +73,8 @@ export const hotRow: SharedStateFailure = {
       cause:
         `The ${apps} apps update the same row, and each keeps its lock until it commits. Updates had to wait ${formatCounted(waits.length, 'time')}.` +
         (check ? ` With “${check}”, the app that waited is then refused, and has to try again.` : ''),
+      explanation:
+        'All apps change the same count, and the database lets only one do that at a time. So the others had to wait for their turn.',
       fixes: [ATOMIC_UPDATE],
       advice: `Writes to one row always take turns, so more apps don’t help. ${formatProcedure(procedures['spread-updates'])}`,
       expectedDelayMs: waits.length * LINE_MS,

@@ -11,6 +11,8 @@ import { hasRestartPolicy, MAX_APPS, type Params } from '../../model/parameters.
 import { fitsIntoTransaction } from './fixes.ts';
 import {
   blame,
+  describeInterruption,
+  describeState,
   findOpenJobs,
   findOpenLikes,
   formatInterruption,
@@ -56,6 +58,7 @@ export const interruptedRequest: SharedStateFailure = {
     const work = start.kind === 'likeStarted' ? 'a like' : `time slot ${start.data.itemId}`;
     return {
       cause: `${run.capitalisedName(start.address)} began ${work} ${timeLink(start)}, and ${formatInterruption(stop)}, before its commit. Only its memory knew of that work.`,
+      explanation: `An app ${describeInterruption(stop)} before it had saved ${start.kind === 'likeStarted' ? 'a like' : 'the start of a scheduled job'}. Only its memory knew of that work, so nothing will ever finish it.`,
       fault,
       advice:
         start.kind === 'likeStarted'
@@ -75,6 +78,7 @@ function detectFailoverOutage(run: SharedStateEvidence, sinceMs: number) {
   if (getEntryMs(failover) + failoverMs < sinceMs) return undefined;
   return {
     cause: `Work has been held up since the failover ${timeLink(failover)}. During a failover, the database answers nothing for ${formatExactMs(failoverMs)}.`,
+    explanation: `The database had to switch to its spare copy, and answers nothing for ${formatExactMs(failoverMs)} while it does. So all work had to wait.`,
     advice: 'Give each request a deadline, and retry it after the failover, with an idempotency key.',
     expectedDelayMs: failoverMs + getCycleMs(run.parameters),
   };
@@ -101,6 +105,9 @@ export const outage: SharedStateFailure = {
       : `That has lasted ${formatMs(fault.durationMs)}, and isn’t over.`;
     return {
       cause: `Work has been held up since ${fault.text}. ${length}`,
+      explanation: fault.hasEnded
+        ? `While ${run.name(fault.addresses[0])} was ${describeState(fault)}, the work that it would have handled had to wait. Catching up takes time, so some of that work is still waiting.`
+        : `${run.capitalisedName(fault.addresses[0]!)} is ${describeState(fault)}, so it can’t do its part. The work that it would handle has to wait.`,
       fault,
       fixes: [isOneApp && addApps(capacityFor(run.getLoad(getCycleMs)) + 1, run)],
       advice: fault.hasEnded
@@ -130,6 +137,7 @@ export const backlog: SharedStateFailure = {
       cause:
         `${rate}, and takes ${formatMs(getCycleMs(peak))} with its statements. ` +
         `That is work for ${formatCounted(Math.ceil(load), noun)}, but there ${apps === 1 ? 'is only 1' : `are only ${apps}`}.`,
+      explanation: `A new job arrived every ${formatMs(SECOND_MS / peak.arrivalRatePerSecond)}, and each takes ${formatMs(getCycleMs(peak))} in all. That was too much for ${formatCounted(apps, noun)}, so jobs piled up.`,
       fixes: [addApps(capacityFor(load), run)],
       advice: `Run about ${formatCounted(capacityFor(load), noun)}, or shorten the jobs. This simulation has at most ${task === 'upload' ? 'one' : MAX_APPS}.`,
     };
@@ -152,6 +160,7 @@ export const longJob: SharedStateFailure = {
     if (start === undefined || isStopped) return undefined;
     return {
       cause: `The work on one job takes ${formatExactMs(run.setting('processingMs', start.id))}, and a job counts as overdue after ${OVERDUE_SECONDS} s.`,
+      explanation: `One job takes about ${formatMs(expectedDelayMs)} from start to finish. So it’s late even if the work on it begins immediately.`,
       advice: 'More apps don’t make one job faster. If users wait for it, split it into parts, or show its progress.',
       expectedDelayMs,
     };

@@ -11,7 +11,7 @@ import type { Params } from '../../model/parameters.ts';
 import { LINK_MS, WEB_APP } from '../../model/protocol/constants.ts';
 import type { SharedState } from '../../model/types.ts';
 import { ATOMIC_UPDATE, CONDITIONAL_CLAIM, EXPIRING_CLAIM_ADVICE, idleTimeoutFor } from './fixes.ts';
-import { blame, type FaultWindow, isInWindow } from './jobs.ts';
+import { blame, describeState, type FaultWindow, isInWindow } from './jobs.ts';
 import { procedures } from './procedures.ts';
 import {
   findSilences,
@@ -102,7 +102,7 @@ function isOngoing({ parameters, slowdown }: EarlyTimeout, run: SharedStateEvide
 export const idleTimeoutTooShort: SharedStateFailure = {
   id: 'idle-timeout-too-short',
   harms: ['duplicates', 'duplicatesIgnored', 'overdue', 'stuckLikes'],
-  detect(run) {
+  detect(run, harmId) {
     const timeouts = findSilences(run).flatMap((silence) => findEarlyTimeout(silence, run) ?? []);
     const worst = pickWorstTimeout(timeouts);
     if (worst === undefined) return undefined;
@@ -110,6 +110,7 @@ export const idleTimeoutTooShort: SharedStateFailure = {
     const isStopgap = longerTimeout !== undefined && isCausedByJob(worst);
     return {
       cause: describeEarlyTimeouts(worst, timeouts.length, run),
+      explanation: `The database cancels an unfinished change after ${formatMs(worst.timeoutMs)} of silence, in case its sender has died. ${run.capitalisedName(worst.app)} was only busy, but had to start over. So ${harmId === 'overdue' || harmId === 'stuckLikes' ? 'its work was held up' : 'its work was done twice'}.`,
       fault: worst.slowdown,
       fixes: [longerTimeout ?? findWorkOutsideFix(worst.parameters)],
       advice: isOngoing(worst, run) ? `No such transaction can commit. ${WORK_OUTSIDE_ADVICE}` : undefined,
@@ -216,7 +217,7 @@ function isTimeoutTooLax({ parameters, heldMs, isStillHeld }: StuckLock, suffici
 export const idleInTransaction: SharedStateFailure = {
   id: 'idle-in-transaction',
   harms: ['overdue', 'stuckLikes', 'lockWaitMs'],
-  detect(run) {
+  detect(run, harmId) {
     const lock = findStuckLock(run);
     if (lock === undefined) return undefined;
     const longestSilenceMs = getLongestSilenceMs(run);
@@ -226,13 +227,24 @@ export const idleInTransaction: SharedStateFailure = {
     const { idleTimeoutMs, task } = lock.parameters;
     const timeout = idleTimeoutMs === 0 ? 'off' : formatExactMs(idleTimeoutMs);
     const cause = `${describeStuckLock(lock, run)} The idle timeout is ${timeout}.`;
+    const explanation = explainStuckLock(lock, harmId);
     const fault = findVerifiableFault(lock);
     if (recommendedMs === undefined) {
-      return { cause, fault, advice: `These jobs are too long for a transaction. ${EXPIRING_CLAIM_ADVICE}` };
+      return {
+        cause,
+        explanation,
+        fault,
+        advice: `These jobs are too long for a transaction. ${EXPIRING_CLAIM_ADVICE}`,
+      };
     }
     // An app that was only paused finishes its job after the rollback.
     const safeguard = task === 'claim' ? { idempotent: true } : {};
-    return { cause, fault, fixes: [{ id: 'idle-timeout', changes: { idleTimeoutMs: recommendedMs, ...safeguard } }] };
+    return {
+      cause,
+      explanation,
+      fault,
+      fixes: [{ id: 'idle-timeout', changes: { idleTimeoutMs: recommendedMs, ...safeguard } }],
+    };
   },
 };
 
@@ -259,6 +271,7 @@ export const waitingForRollback: SharedStateFailure = {
         : 'Keep transactions short.';
     return {
       cause: `${describeStuckLock(lock, run)} The idle timeout limits that to ${formatExactMs(parameters.idleTimeoutMs)}.`,
+      explanation: explainStuckLock(lock, harmId),
       fault: findVerifiableFault(lock),
       advice: `The database can’t tell a failed app from a slow one, so a much shorter timeout would roll back healthy transactions too. ${remedy}`,
       expectedDelayMs,
@@ -270,4 +283,11 @@ function describeStuckLock({ fault, app, itemId, heldMs, isStillHeld }: StuckLoc
   const held = isStillHeld ? 'has held' : 'held';
   const row = itemId === undefined ? 'the counter' : `job ${itemId}`;
   return `After ${fault.text}, the transaction of ${run.name(app)} stayed open. It ${held} its lock on ${row} for ${formatMs(heldMs)}.`;
+}
+
+function explainStuckLock({ fault, itemId, parameters: { idleTimeoutMs } }: StuckLock, harmId: string): string {
+  const isCounter = itemId === undefined;
+  const patience = idleTimeoutMs === 0 ? 'without a time limit' : `for up to ${formatExactMs(idleTimeoutMs)}`;
+  const waiting = harmId === 'lockWaitMs' ? 'the other apps' : isCounter ? 'every like' : 'that job';
+  return `An app locks ${isCounter ? 'the count while it changes it' : 'a job while it works on it'}. One was ${describeState(fault)} with the lock still in its hands, and the database waits for it ${patience}. So ${waiting} had to wait too.`;
 }

@@ -60,11 +60,18 @@ export function findDroppedJobs(run: SharedStateEvidence): readonly Entry<'jobLo
   return run.all('jobLost', ({ atMicros, data }) => !doneIds.has(data.itemId) && !wipeTimes.includes(atMicros));
 }
 
+export function describeInterruption(entry: Interruption): string {
+  if (entry.kind === 'programRestarted') return 'lost its connection';
+  return entry.kind === 'crashed' && entry.data.stop === undefined ? 'crashed' : 'was stopped';
+}
+
 /** "crashed at {700000}" */
-export function formatInterruption(entry: Interruption): string {
-  if (entry.kind === 'programRestarted') return `lost its connection ${timeLink(entry)}`;
-  const isCrash = entry.kind === 'crashed' && entry.data.stop === undefined;
-  return `${isCrash ? 'crashed' : 'was stopped'} ${timeLink(entry)}`;
+export const formatInterruption = (entry: Interruption): string => `${describeInterruption(entry)} ${timeLink(entry)}`;
+
+/** The state in which a fault leaves the process that it silences. */
+export function describeState({ command }: Fault<SharedState>): string {
+  if (command.do === 'pause') return 'frozen';
+  return command.do === 'cut' || command.do === 'partition' ? 'cut off' : 'down';
 }
 
 /** Where and when to look for the fault behind a harm: at these processes, during this period. */

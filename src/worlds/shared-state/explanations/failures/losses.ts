@@ -8,6 +8,7 @@ import type { Entry } from '../../model/types.ts';
 import { EXPIRING_CLAIM_ADVICE, expiringClaim, getLongestJobSilenceMs, idleTimeoutFor } from './fixes.ts';
 import {
   blame,
+  describeInterruption,
   findDroppedJobs,
   formatInterruption,
   getFaultWindowAt,
@@ -55,6 +56,7 @@ export const orphanedClaim: SharedStateFailure = {
       cause:
         `${run.capitalisedName(claim.data.by)} marked job ${itemId} as taken, and ${formatInterruption(interruption)}. ` +
         `With “${program}” and without a claim timeout, that claim never ends.`,
+      explanation: `An app marked a job as taken, and ${describeInterruption(interruption)} before finishing it. The mark stays in the database, so no other app will ever pick that job up.`,
       fault,
       fixes: [
         expiringClaim(run),
@@ -80,6 +82,7 @@ export const missedSlot: SharedStateFailure = {
       cause:
         `${run.capitalisedName(claim.data.by)} inserted the row for time slot ${itemId}, and ${formatInterruption(interruption)}. ` +
         'The row says only that a run began, so no app repeats it.',
+      explanation: `An app noted in the database that it had begun a scheduled job, and ${describeInterruption(interruption)} before finishing it. That note makes every app skip the job, so it’s never done.`,
       fault,
       advice: formatProcedure(procedures['take-over-runs']),
     };
@@ -89,7 +92,7 @@ export const missedSlot: SharedStateFailure = {
 export const wipedDisk: SharedStateFailure = {
   id: 'wiped-disk',
   harms: ['lostUpdates', 'forgotten', 'duplicates', 'duplicatesIgnored', 'missingRows'],
-  detect(run) {
+  detect(run, harmId) {
     const fault = run.findFaults('wipeDisk').find(({ addresses }) => addresses.some(isDataDisk));
     if (fault === undefined) return undefined;
     const content = fault.addresses.includes(BROKER) ? 'the queued jobs' : 'the committed rows';
@@ -100,6 +103,7 @@ export const wipedDisk: SharedStateFailure = {
     const when = timeLink({ atMicros: msToMicros(fault.fromMs) });
     return {
       cause: `The disk of ${run.name(fault.addresses[0])} was wiped ${when}, and it had ${copies}.`,
+      explanation: `${run.capitalisedName(fault.addresses[0]!)} kept everything on one disk, and that was wiped. ${harmId === 'duplicates' || harmId === 'duplicatesIgnored' ? 'Nothing showed any more which work was done, so some was done again.' : 'So work that had been confirmed as saved was gone for good.'}`,
       fault,
       advice: 'No program can make up for that. Replicate the data, keep backups, and practise restoring them.',
     };

@@ -4,10 +4,12 @@ import type { FixTexts } from '#engine/failures/failureTexts.ts';
 export const procedures = {
   'send-before-commit': {
     name: 'Send the job before the commit, only if its worker checks for the row',
+    phrase: 'Send the job before saving its data',
+    soThat: 'no saved data is left without its job',
     steps:
       'It prevents a row without its job, but not a job without its row. Let the worker retry for longer than a transaction can last, and then dead-letter the job.',
     price:
-      'A rollback doesn’t take the job back, and the job can arrive before its row. An outbox has neither problem.',
+      'A job can arrive before its data, or without it. A rollback doesn’t take the job back. An outbox has neither problem.',
   },
   'resend-missing': {
     name: 'Find the rows that have no message, and send those again',
@@ -40,9 +42,12 @@ export const procedures = {
   },
   'lock-on-read': {
     name: 'Lock the row when you read it',
+    phrase: 'Lock a job as soon as an app reads it',
+    term: 'FOR UPDATE',
+    soThat: 'no other app can take it too',
     steps:
       'Read it with `SELECT … FOR UPDATE`, or `WITH (UPDLOCK)` in SQL Server, in the transaction that writes it. `FOR UPDATE` makes other transactions wait only if the row already exists, so use an upsert for a row that may not.',
-    price: 'Other writers wait, and locks on several rows can deadlock.',
+    price: 'The other apps have to wait for the lock. Locks on several rows can also deadlock.',
   },
   'read-from-primary': {
     name: 'Read from the primary after a write',

@@ -40,6 +40,8 @@ export const enqueueBeforeCommit: SharedStateFailure = {
       save === undefined ? 'The row has not been committed.' : `The row was committed only ${timeLink(save)}.`;
     return {
       cause: `${CAUSE_OF_EARLY_SEND} The worker found no row for job ${skip.data.itemId}, and dropped the job ${timeLink(skip)}. ${row}`,
+      explanation:
+        'The web app sent a job to the queue before the job’s data was saved in the database. The worker looked for that data, found nothing and dropped the job.',
       fixes: getSendFixes(run),
     };
   },
@@ -59,6 +61,8 @@ export const sendNotRolledBack: SharedStateFailure = {
       cause:
         `${CAUSE_OF_EARLY_SEND} It sent job ${first.data.itemId} ${timeLink(first)}, but had to repeat the transaction, ` +
         `and sent the job again ${timeLink(second)}. A rollback can’t take back a job that was sent.`,
+      explanation:
+        'The web app sends a job before the job’s data is saved. Saving was interrupted, so it started over and sent the job again. A sent job can’t be taken back, so the worker did both.',
       fixes: getSendFixes(run),
     };
   },
@@ -80,6 +84,8 @@ export const dualWrite: SharedStateFailure = {
       cause:
         `The row of job ${itemId} was committed ${timeLink(findSave(itemId, run)!)}, but the web app ${formatInterruption(crash)}, before the queue had the job. ` +
         'With “After the commit”, only its memory knows that a job still has to be sent.',
+      explanation:
+        'The web app first saves an upload in the database, and then sends its job to the queue. It crashed between those two steps. Nothing remembers that the job wasn’t sent, so it’s never done.',
       fault,
       fixes: [OUTBOX],
     };

@@ -21,6 +21,8 @@ export const lostUpdate: SharedStateFailure = {
         `${run.capitalisedName(by)} read the count before ${run.name(replaced.data.by)} committed ${replaced.data.row?.likes} likes, ` +
         `and overwrote them with its own sum, ${row?.likes}, ${timeLink(commit)}. ` +
         'With “Read, then write” in read committed, nothing checks that the row is unchanged.',
+      explanation:
+        'An app reads the count, adds 1 and writes the sum back. Another app added a like between that read and that write. The write replaced the newer count, so that like vanished.',
       fixes: [
         ATOMIC_UPDATE,
         { id: 'version-check', changes: { counting: 'version' }, trades: ['stuckLikes'] },
@@ -46,6 +48,8 @@ export const doubleClaim: SharedStateFailure = {
       cause:
         `${capitalize(formatProcesses([first.data.by, by], run.name))} both read job ${itemId} as new, and both marked it as taken, ` +
         `${run.name(by)} ${timeLink(second)}. With “Read, then write”, the update doesn’t check that the job is still new.`,
+      explanation:
+        'An app first looks for a free job, and then marks it as taken. Two apps looked before either had marked it, so both saw the same job as free, and both did it.',
       fixes: [canLock && skipLocked(run), { ...CONDITIONAL_CLAIM, trades: canLock ? [] : ['forgotten'] }],
     };
   },
@@ -68,6 +72,8 @@ export const cronOnEveryReplica: SharedStateFailure = {
       cause:
         `${capitalize(formatProcesses(apps, run.name))} each found no row for time slot ${race[0]!.data.itemId}, and each inserted one. ` +
         `With “Check, then insert”, no unique key refused the second row ${timeLink(race[1]!)}.`,
+      explanation:
+        'Each app checks whether a scheduled job has begun, and starts it if not. Several checked before any had started it, so each of them did the job.',
       fixes: [{ id: 'unique-key', changes: { scheduling: 'uniqueKey' }, trades: ['forgotten'] }],
     };
   },

@@ -23,16 +23,18 @@ import type { SharedStateEvidence, SharedStateFailure } from './types.ts';
 
 /* A step was done, but a fault kept it from being recorded as done. */
 
-/** `explanation` says how a job came to be done again, in sentences whose first is not capitalised. */
-type Repeat = FaultWindow & { readonly explanation: string; readonly isResent?: true };
+/** `cause` says how a job came to be done again, in sentences whose first is not capitalised. */
+type Repeat = FaultWindow & { readonly cause: string; readonly explanation: string; readonly isResent?: true };
 
 function toRolledBackLock(silence: Silence, run: SharedStateEvidence): Repeat | undefined {
   const { app, itemId, rollback, fromMs, toMs } = silence;
   if (rollback === undefined) return undefined;
   const when = isTimedOut(silence) ? ` after the idle timeout of ${formatMs(toMs - fromMs)}` : '';
-  const explanation = `the transaction in which ${run.name(app)} had locked job ${itemId} was rolled back${when}. That freed the job, but couldn’t undo its work.`;
-  if (rollback.kind === 'crashed') return { ...getFaultWindowAt(rollback), explanation };
-  return { ...getFaultWindow(silence), ...(!isTimedOut(silence) && { addresses: [app] }), explanation };
+  const cause = `the transaction in which ${run.name(app)} had locked job ${itemId} was rolled back${when}. That freed the job, but couldn’t undo its work.`;
+  const explanation =
+    'An app locks a job while it works on it. The database dropped that lock before the job was marked as done, but it can’t undo the work itself. So the job looked free, and was done again.';
+  if (rollback.kind === 'crashed') return { ...getFaultWindowAt(rollback), cause, explanation };
+  return { ...getFaultWindow(silence), ...(!isTimedOut(silence) && { addresses: [app] }), cause, explanation };
 }
 
 function toRepeatedDelivery(
@@ -52,7 +54,9 @@ function toRepeatedDelivery(
       addresses: [WORKER, BROKER, DATABASE, RESULT_STORE],
       fromMs: getEntryMs(first),
       toMs: getEntryMs(second),
-      explanation: `the worker did job ${itemId} without deleting it from the queue. So the queue delivered it again.`,
+      cause: `the worker did job ${itemId} without deleting it from the queue. So the queue delivered it again.`,
+      explanation:
+        'The worker did a job, but the queue didn’t hear that in time. To the queue, that looks just the same as a job that was never done, so it handed the job out again.',
     };
   const [, resent] = run.all('jobQueued', ({ data }) => data.itemId === itemId && data.by === RELAY);
   return (
@@ -60,7 +64,9 @@ function toRepeatedDelivery(
       addresses: [RELAY, BROKER, DATABASE],
       fromMs: getEntryMs(findSave(itemId, run)!),
       toMs: getEntryMs(resent),
-      explanation: `job ${itemId} stayed in the outbox after the relay had sent it. So the relay sent it again ${timeLink(resent)}.`,
+      cause: `job ${itemId} stayed in the outbox after the relay had sent it. So the relay sent it again ${timeLink(resent)}.`,
+      explanation:
+        'The relay sends each saved job to the queue, and then crosses it off its list. One job was sent but not crossed off. So the relay sent it again, and it was done twice.',
       isResent: true,
     }
   );
@@ -72,8 +78,10 @@ function findRestartedJobs(run: SharedStateEvidence): readonly Repeat[] {
     const { by, itemId } = second.data;
     const stop = run.last(STOP_KINDS, ({ id, address }) => address === by && id < second.id);
     if (stop === undefined) return [];
-    const explanation = `${run.name(by)} started again, with no memory of having done job ${itemId}.`;
-    return { ...getFaultWindowAt(stop), explanation };
+    const cause = `${run.name(by)} started again, with no memory of having done job ${itemId}.`;
+    const explanation =
+      'An app does its job each time it starts. One was restarted after it had done the work, and had no memory of that, so it did the job again.';
+    return { ...getFaultWindowAt(stop), cause, explanation };
   });
 }
 
@@ -98,19 +106,21 @@ export const redelivery: SharedStateFailure = {
   detect(run, harmId) {
     const repeat = blame(findRepeatedJobs(run), INTERRUPTING_FAULTS, run);
     if (repeat === undefined) return undefined;
-    const { fault, isResent } = repeat;
-    const explanation = fault ? `Because of ${fault.text}, ${repeat.explanation}` : capitalize(repeat.explanation);
+    const { fault, isResent, explanation } = repeat;
+    const cause = fault ? `Because of ${fault.text}, ${repeat.cause}` : capitalize(repeat.cause);
     // The inbox stops a second copy of a job, but not work that a failed worker has left uncommitted.
     const inbox = isResent && fitsIntoTransaction(run) && ({ id: 'inbox', changes: { inbox: true } } as const);
     if (harmId === 'duplicatesIgnored')
       return {
-        cause: `${explanation} The album ignored the second result.`,
+        cause: `${cause} The album ignored the second result.`,
+        explanation,
         fault,
         fixes: [inbox],
         advice: 'That is the normal trade-off for never losing a job, and it costs only the repeated work.',
       };
     return {
-      cause: `${explanation} “Idempotent album” was off, so both results counted.`,
+      cause: `${cause} “Idempotent album” was off, so both results counted.`,
+      explanation,
       fault,
       fixes: [inbox, { id: 'idempotent', changes: { idempotent: true } }],
     };

@@ -19,6 +19,8 @@ export const replicaLag: SharedStateFailure = {
       cause:
         `Row ${read.data.itemId} was saved ${timeLink(save)}, ` +
         `but a replica that lags by ${formatExactMs(run.parameters.replicaLagMs)} answered the worker ${timeLink(read)}.`,
+      explanation:
+        'The worker reads from a copy of the database that runs a little behind. A job’s data was saved, but hadn’t reached that copy yet. So the worker found nothing and dropped the job.',
       fixes: [
         { id: 'consistent-read', changes: { readFrom: 'primary' } },
         { id: 'session-token', changes: { readFrom: 'session' } },
@@ -37,6 +39,8 @@ export const failoverLosesCommits: SharedStateFailure = {
       cause:
         'The primary confirmed commits without waiting for the replica, ' +
         `which was ${formatExactMs(run.parameters.replicaLagMs)} behind when it took over ${timeLink(failover)}.`,
+      explanation:
+        'The database confirms a like before its spare copy has it. That copy took over while it was still behind, so the newest likes were gone.',
       fixes: [
         {
           id: 'confirm-after-replica',

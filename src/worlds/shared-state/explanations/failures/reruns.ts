@@ -17,6 +17,8 @@ export const unknownCommit: SharedStateFailure = {
       cause:
         `${run.capitalisedName(retry.data.by)} lost its connection before its commit was confirmed. ` +
         `Without an idempotency key, nothing told the database that the commit ${timeLink(retry)} was a retry.`,
+      explanation:
+        'An app’s like was saved, but the connection broke before the confirmation arrived. The app couldn’t know that it had worked, so it tried again, and the like counted twice.',
       fixes: [{ id: 'request-key', changes: { likeKeys: true }, restoresRule: true }],
     };
   },
@@ -41,6 +43,7 @@ export const transactionRunsAgain: SharedStateFailure = {
       cause:
         `${run.capitalisedName(app)} sent its email before its commit. ` +
         `${conflict ? 'A conflict' : 'A lost connection'} ${timeLink(setback)} made it start again, but couldn’t take the email back.`,
+      explanation: `An app sends its email before its change is saved. ${conflict ? 'Another app got in first' : 'It lost its connection'}, so it had to start over. A sent email can’t be taken back, so it went out twice.`,
       fixes: [{ id: 'effect-after-commit', changes: { notifying: 'afterCommit' } }],
     };
   },
@@ -56,6 +59,8 @@ export const finishedJobRestarts: SharedStateFailure = {
     if (exit === undefined) return undefined;
     return {
       cause: `The restart policy is Always, so even the successful exit ${timeLink(exit)} led to a restart.`,
+      explanation:
+        'The app does its job once and then exits. But it’s restarted after every exit, even a successful one, so it did the job again.',
       fixes: [{ id: 'restart-on-failure', changes: { restartPolicy: 'onFailure' } }],
     };
   },

@@ -174,6 +174,7 @@ export const hotPartition: StreamsFailure = {
       : { id: 'finer-key-and-consumers', changes: { key: 'photo', ...planCapacity(run, { key: 'photo' }) }, trades };
     return {
       cause: `The key is the customer, so ${formatPartition(hottest)} gets ${Math.round(100 * hottestShare)}% of the records. That is work for ${formatLoad(hotLoad)}, but ${hotLoad >= 1 ? 'only one can read a partition' : 'its owner has other partitions too'}.`,
+      explanation: `A customer’s records all go to one part of the stream, and only one consumer can read each part. One part got ${Math.round(100 * hottestShare)}% of the records, so they piled up in front of its consumer.`,
       fixes: [
         hotLoad < 1 &&
           partitions > memberCount && {
@@ -220,6 +221,7 @@ export const batchTooSmall: StreamsFailure = {
     const tripsMs = (getCostMs(parameters) - recordMs) * parameters.maxPollRecords;
     return {
       cause: `A poll returns at most ${formatCounted(parameters.maxPollRecords, 'record')}, and a record takes ${formatMs(recordMs)}. Each batch also costs ${formatMs(tripsMs)} of round trips, and with those the consumers can’t keep up.${rest}`,
+      explanation: `A consumer fetches at most ${formatCounted(parameters.maxPollRecords, 'record')} at a time, and waits for the network each time. That waiting took so much of its time that records piled up.`,
       fixes: [
         { id: 'larger-batch', changes: { maxPollRecords } },
         ...(isEnough ? [] : growWithBatch(run, parameters, maxPollRecords)),
@@ -251,6 +253,8 @@ export const burst: StreamsFailure = {
     if (count <= HEADROOM * workers || spanMs >= BURST_SHARE * ((count * jobMs) / workers)) return undefined;
     return {
       cause: `${formatCounted(count, 'record')} arrived within ${formatMs(spanMs)}. ${describeDrain(drain, { job: 'record', worker: 'active consumer' })}`,
+      explanation:
+        'Many records arrived almost at the same time, and a consumer handles only one at a time. So most of them had to wait for their turn.',
       advice:
         'Absorbing a burst is what a log is for. If it must be done sooner, add partitions and consumers before it comes.',
       expectedDelayMs: drain.durationMs,
@@ -270,6 +274,7 @@ export const tooFewPartitions: StreamsFailure = {
     const consumers = Math.max(memberCount, plan.consumers);
     return {
       cause: `${describeLoad(parameters)} But the topic has ${formatCounted(parameters.partitions, 'partition')}, so ${memberCount - parameters.partitions} of the ${memberCount} consumers got none.${describeResize(run, overload)}`,
+      explanation: `The stream has ${formatCounted(parameters.partitions, 'part')}, and only one consumer can read a part. So ${formatCounted(memberCount - parameters.partitions, 'consumer')} had nothing to do, while records arrived too fast for the rest and piled up.`,
       fixes: withReversibleFirst(
         { id: 'more-partitions', changes: { consumers, partitions: Math.max(consumers, plan.partitions ?? 0) } },
         parameters,
@@ -320,6 +325,10 @@ export const consumerLag: StreamsFailure = {
     const fix: StreamsFix = { id: 'more-consumers', changes: { ...plan, consumers }, trades: ['revocations'] };
     return {
       cause: `${describeLoad(parameters)} ${group}${imbalance}.${describeResize(run, overload)}`,
+      explanation:
+        load < memberCount
+          ? `Each consumer has its own share of the stream, and no other can help with it. The share of ${run.name(busiest.consumer)} brought more records than it could process, so they piled up.`
+          : `A record arrived every ${formatMs(SECOND_MS / parameters.arrivalRatePerSecond)}, and a consumer needs ${formatMs(getCostMs(parameters))} for each. That was too much for ${formatCounted(memberCount, missing > 0 ? 'working consumer' : 'consumer')}, so records piled up.`,
       fixes: withReversibleFirst(fix, parameters),
       advice: plan.consumers >= MAX_CONSUMERS ? FASTER_HANDLER : undefined,
       expectedDelayMs,

@@ -46,6 +46,7 @@ export const poisonBlocksPartition: StreamsFailure = {
     };
     return {
       cause: `Record ${itemId} failed ${formatTimes(failures)}. A failed record is retried in place without a limit, so the rest of ${formatPartition(partition)} waited behind it.`,
+      explanation: `Each part of the stream is processed strictly in order. One record ${failures > 1 ? 'kept failing' : 'failed'}, and its consumer retries instead of moving on. So the records behind it had to wait.`,
       fixes: isTransient(run) ? [RETRY_TOPIC_FIX] : [deadLetter, RETRY_TOPIC_FIX],
       advice:
         isTransient(run) && !wait.isOpen
@@ -66,6 +67,7 @@ export const transientDeadLettered: StreamsFailure = {
     const poisonFailures = run.setting('poisonFailures', forward.id);
     return {
       cause: `Record ${itemId} became a dead letter after ${formatCounted(failures, 'attempt')}, but attempt ${poisonFailures + 1} would have succeeded.`,
+      explanation: `A failing record was set aside after ${formatCounted(failures, 'try', 'tries')}. Its trouble was only temporary, so a later try would have worked, but it never got one.`,
       fixes: [poisonFailures < MAX_FAILURES && RETRY_TOPIC_FIX, getRetryInPlace(run)],
       adviceWithFixes: 'Retry in place before you use a retry topic, because that keeps the order.',
     };
@@ -81,6 +83,8 @@ export const deadLetteredPoison: StreamsFailure = {
     if (forward === undefined || isTransient(run)) return undefined;
     return {
       cause: `Record ${forward.data.itemId} is a poison message. It went to the dead-letter topic ${timeLink(forward)}, after ${formatCounted(forward.data.failures, 'attempt')}.`,
+      explanation:
+        'A broken record fails however often it’s tried. So its consumer set it aside on purpose, for a person to look at, and the records behind it could go on.',
       advice: 'The dead-letter topic did its job. Fix the handler or the data, then replay the record.',
     };
   },
@@ -96,6 +100,7 @@ export const retryDelay: StreamsFailure = {
     if (retries === 0) return undefined;
     return {
       cause: `Record ${itemId} went to the retry topic ${formatTimes(retries)}, where a record waits ${formatMs(RETRY_DELAY_MS)} for its next attempt.`,
+      explanation: `A record failed, and was put aside so that the others could go on. It has to wait ${formatMs(RETRY_DELAY_MS)} there before each new try.`,
       advice: 'The delay gives the failure time to pass. The other records don’t wait for it.',
       expectedDelayMs: retries * (RETRY_DELAY_MS + getLongestBatchMs(run)),
     };
@@ -123,6 +128,8 @@ export const keyBreaksOrder: StreamsFailure = {
     const { earlier, later } = overtaking;
     return {
       cause: `With the photo id as the key, ${earlier.customer}’s record ${earlier.itemId} went to ${formatPartition(earlier.partition)}, and record ${later.itemId} to ${formatPartition(later.partition)}. Nothing orders records across partitions. That’s only a problem if you need order.`,
+      explanation:
+        'Records stay in order only within one part of the stream. Two records of one customer went to different parts, and the newer one was processed first.',
       fixes: [{ id: 'key-by-entity', changes: { key: 'customer' }, trades: WAITS }],
     };
   },
@@ -138,6 +145,8 @@ export const retryBreaksOrder: StreamsFailure = {
     const { earlier, later } = overtaking;
     return {
       cause: `${earlier.customer}’s record ${earlier.itemId} failed, and went to the retry topic. Its partition went on, so record ${later.itemId} overtook it.`,
+      explanation:
+        'A record failed, and was put aside for a later try. The records behind it went on, so a newer one of the same customer was processed first.',
       fixes: [getRetryInPlace(run)],
       advice: `That is the cost of not blocking the partition. ${formatProcedure(procedures['version-records'])}`,
     };

@@ -8,7 +8,7 @@ import { COORDINATOR } from '../../model/protocol/constants.ts';
 import type { Entry } from '../../model/types.ts';
 import { formatLeases } from '../wording.ts';
 import { HARMLESS_REPEATS, IDEMPOTENT, OFFSET_WITH_RESULT } from './duplicates.ts';
-import { findRepeats, isRepeatHarm, type Repeat } from './removals.ts';
+import { explainAbsence, explainRemoval, findRepeats, isRepeatHarm, type Repeat } from './removals.ts';
 import { findSeparation, getLongestBatchMs } from './timing.ts';
 import { type HarmId, REPEATS, type StreamsEvidence, type StreamsFailure, type StreamsFix, WAITS } from './types.ts';
 
@@ -47,6 +47,7 @@ export const leaseStolen: StreamsFailure = {
     const { consumer, partition, from } = theft.data;
     return {
       cause: `${run.capitalisedName(consumer)} took ${formatLeases([partition])} ${timeLink(theft)}, to even out the work. It began at the last checkpoint, while ${run.name(from)} was further on, and had not been asked.`,
+      explanation: `To even out the work, a consumer takes over part of another’s share without asking. The old owner finds out only later. ${explainRemoval(harmId)}`,
       fixes: harmId === 'duplicates' ? [IDEMPOTENT, OFFSET_WITH_RESULT] : [],
       advice:
         harmId === 'duplicatesIgnored'
@@ -87,6 +88,7 @@ export const leaseExpired: StreamsFailure = {
     return {
       fault,
       cause: `The leases of ${run.name(consumer)} last ${formatExactMs(sessionTimeoutMs)}, and expired ${timeLink(expiry)}. ${reason} It didn’t know that, and went on with what it had fetched.`,
+      explanation: `A consumer keeps its share of the stream only by renewing it regularly. One didn’t renew in time, and lost its share without noticing. ${explainRemoval(harmId)}`,
       fixes: [
         isCycleTooLong && {
           id: 'renew-sooner',
@@ -127,6 +129,9 @@ export const leaseTakeover: StreamsFailure = {
       cause: isClean
         ? `A consumer that stops cleanly releases its leases, but another takes them ${cycle}.`
         : `After ${fault.text}, a silent consumer’s leases stay valid for up to ${formatExactMs(sessionTimeoutMs)}. Another consumer then takes them ${cycle}.`,
+      explanation: isClean
+        ? `A consumer that stops gives up its share of the stream. The others look for a free share only every ${formatExactMs(heartbeatMs)}, so its records had to wait.`
+        : explainAbsence(sessionTimeoutMs),
       fixes: [
         (sessionTimeoutMs > SHORTEST_USUAL.sessionTimeoutMs || heartbeatMs > SHORTEST_USUAL.heartbeatMs) && shorter,
       ],

@@ -51,6 +51,7 @@ export const offsetOutOfRange: StreamsFailure = {
       (stuck && ` The offset reset is “None”, so nobody could read ${formatPartition(stuck.data.partition)} any more.`);
     return {
       cause: `The retention is ${formatExactMs(retentionMs)}, and the group was further behind, so ${countedWere(expired.length, 'unprocessed record')} deleted.${sequel ?? ''}`,
+      explanation: `The stream deletes a record after ${formatExactMs(retentionMs)}, even if nobody has read it. The consumers were further behind than that, so ${harmId === 'lost' ? 'records were gone before their turn came' : 'their next record was gone, and they couldn’t read on'}.`,
       fixes: [
         {
           id: 'longer-retention',
@@ -72,6 +73,8 @@ export const failedRecordSkipped: StreamsFailure = {
     if (skipped === undefined) return undefined;
     return {
       cause: `Record ${skipped.data.itemId} failed ${timeLink(skipped)}. Failed records are skipped, so ${run.name(skipped.address)} went on, and nothing kept a copy.`,
+      explanation:
+        'A record failed, and its consumer skipped it to keep the others moving. Nothing keeps track of skipped records, so it’s never tried again.',
       fixes: [
         getRetryInPlace(run),
         { id: 'dead-letter-topic', changes: { onFailure: 'deadLetter' }, trades: ['deadLetters'] },
@@ -130,7 +133,12 @@ export const commitBeforeProcessing: StreamsFailure = {
   harms: ['lost', 'customerOrderKept'],
   detect(run, harmId) {
     const cause = harmId === 'lost' ? describeEarlyLoss(run) : describeEarlyOvertaking(run);
-    return cause === undefined ? undefined : { cause, fixes: [COMMIT_AFTER, OFFSET_WITH_RESULT] };
+    if (cause === undefined) return undefined;
+    return {
+      cause,
+      explanation: `A consumer reported records as done before it had processed them, and was then interrupted. Reading went on after those records, so ${harmId === 'lost' ? 'they were skipped' : 'a newer one was finished first'}.`,
+      fixes: [COMMIT_AFTER, OFFSET_WITH_RESULT],
+    };
   },
 };
 
@@ -143,6 +151,8 @@ export const logLost: StreamsFailure = {
       fault && {
         fault,
         cause: `${capitalize(fault.text)} destroyed the only copy of the log.`,
+        explanation:
+          'The broker kept the only copy of the stream on its disk. When that was wiped, the records that no consumer had fetched yet were gone for good.',
         advice: `${formatProcedure(procedures['keep-replicas'])} Lockstep’s broker has no replicas.`,
       }
     );
@@ -159,6 +169,8 @@ export const resetSkipsRecords: StreamsFailure = {
     return (
       reset && {
         cause: `The offsets were reset ${timeLink(reset)}, to a place after records that nobody had processed.`,
+        explanation:
+          'The consumers keep a note of how far they’ve read. That note was moved forward, so they skipped records that nobody had processed.',
         advice:
           'The records stay in the log until the retention deletes them. Reset the offsets to an earlier place, and make the write idempotent first.',
       }

@@ -5,13 +5,18 @@ import { DESCRIBE_GROUP, RESET_OFFSETS } from '#engine/failures/kafkaCommands.ts
 export const procedures = {
   'commit-first': {
     name: 'Commit first (at-most-once), only if a loss is better than a duplicate',
-    price: 'A crash loses every record that was committed but not yet processed.',
+    phrase: 'Report records as done before processing them',
+    term: 'at-most-once delivery',
+    soThat: 'a crash can’t repeat them',
+    price: 'A crash loses the records that were reported but not yet processed.',
     canLoseData: true,
   },
   'skip-failed': {
     name: 'Log and skip a record that fails, only if you can do without it',
+    phrase: 'Skip a record that fails',
+    soThat: 'the records behind it can go on',
     price:
-      'Nothing processes a skipped record. While a dependency is down, every record fails and is lost, so skip only on errors that a retry can’t cure.',
+      'A skipped record is never processed. While a dependency is down, every record fails and is lost, so skip only on errors that a retry can’t cure.',
     canLoseData: true,
   },
   'keep-replicas': {

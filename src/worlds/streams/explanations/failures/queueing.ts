@@ -59,6 +59,8 @@ export const queueing: StreamsFailure = {
     const others = active.length > 1 ? ' The other consumers can’t help, because each partition has one owner.' : '';
     return {
       cause: `${describeLoad(parameters)} With ${formatCounted(active.length, 'active consumer')}, the group keeps up on average, but records bunch up: ${run.name(owner.consumer)} got ${formatCounted(busy.recordCount, 'record')} within ${formatMs(busy.lastArrivalMs - busy.fromMs)}, which take ${formatMs(getDurationMs(busy))} to process.${others}`,
+      explanation:
+        'The consumers keep up on average, but records don’t arrive evenly. Several reached one consumer close together, and it handles one at a time, so they had to wait for their turn.',
       fixes: withReversibleFirst(addConsumers(parameters), parameters),
       advice: `Some waiting is normal. More consumers shorten it only if the waiting records are in different partitions. ${FASTER_HANDLER}`,
       expectedDelayMs: busy.toMs - wait.fromMs,

@@ -33,6 +33,8 @@ const COOPERATIVE: StreamsFix = { id: 'cooperative-assignor', changes: { assigno
 
 const CONSUMER_PROTOCOL_ADVICE = 'With Kafka 4’s `group.protocol=consumer`, a rebalance doesn’t stop the whole group.';
 
+const WHEN_MEMBERS_CHANGE = 'When a consumer joins or leaves, the work is shared out again.';
+
 /* Facts: the run's rebalances. */
 
 type Rebalance = PeriodMs & {
@@ -174,6 +176,7 @@ export const slowRebalance: StreamsFailure = {
     if (rebalance === undefined) return undefined;
     return {
       cause: describeSlowRebalance(rebalance, run),
+      explanation: `${WHEN_MEMBERS_CHANGE} That needs every consumer to check in, but one was busy with slow work. So records had to wait for it.`,
       fixes: getSlowRebalanceFixes(rebalance, run),
       advice:
         'Static members or the cooperative assignor keep the other members working, but the busy one’s own records wait in any case. Give the handler a timeout, or move long work out of the poll loop.',
@@ -242,6 +245,8 @@ export const restartRebalances: StreamsFailure = {
     if (facts === undefined || !restartsExplainHarm(facts, harmId, run)) return undefined;
     return {
       cause: describeRestartRebalances(facts),
+      explanation:
+        'A restarted consumer counted as a new one, so the group shared out the work all over again. Consumers have to give up parts of the stream for that, and records wait meanwhile.',
       fixes: [findStaticMembershipFix(run), COOPERATIVE],
       advice: getRestartAdvice(facts, harmId, run),
       adviceWithFixes: CONSUMER_PROTOCOL_ADVICE,
@@ -292,6 +297,7 @@ export const rareHeartbeats: StreamsFailure = {
 
     return {
       cause: `Members hear of a rebalance only in the answer to a heartbeat, and send one every ${formatExactMs(heartbeatMs)}. So the rebalance that began ${timeLink(rebalance.start)} took ${formatMs(durationMs)}.`,
+      explanation: `${WHEN_MEMBERS_CHANGE} The others hear of that only when they check in, every ${formatExactMs(heartbeatMs)}. So records had to wait.`,
       fixes: [{ id: 'shorter-heartbeat', changes: { heartbeatMs: KAFKA_DEFAULTS.heartbeatMs } }],
       expectedDelayMs: durationMs + getLongestBatchMs(run),
     };
@@ -311,6 +317,7 @@ export const eagerRebalance: StreamsFailure = {
     const start = run.last('rebalanceStarted', ({ id }) => id < revoked.id)!;
     return {
       cause: `A rebalance began ${timeLink(start)}. With the ${assignor} assignor, every member gives up all its partitions for it, even those that it gets back.`,
+      explanation: `${WHEN_MEMBERS_CHANGE} For that, every consumer stops and gives up its whole share, even the parts that it gets back. Records wait meanwhile.`,
       fixes: [COOPERATIVE],
       advice: harmId === 'revocations' ? 'In this run, most of them had to move anyway.' : undefined,
       adviceWithFixes: CONSUMER_PROTOCOL_ADVICE,
@@ -328,6 +335,7 @@ export const partitionsMoved: StreamsFailure = {
     if (moved === undefined) return undefined;
     return {
       cause: `The group’s members changed, so ${run.name(moved.address)} gave up ${formatCounted(moved.data.partitions.length, 'partition')} ${timeLink(moved)} to even out the work.`,
+      explanation: `${WHEN_MEMBERS_CHANGE} A consumer gave up only the parts of the stream that had to move, and that’s as it should be.`,
       advice:
         'That is the least that a rebalance costs: the cooperative assignor revokes only the partitions that move.',
     };

@@ -1,4 +1,5 @@
 import { group } from 'd3-array';
+import { formatExactMs } from '#common/format/duration.ts';
 import { getEntryMs } from '#engine/narration/runEvents.ts';
 import type { Address } from '#engine/simulation/kernel/types.ts';
 import { RESULT_STORE } from '../../../common/model/addresses.ts';
@@ -195,6 +196,18 @@ export function findRepeats<T extends Repeat>(
 }
 
 export const isRepeatHarm = (harmId: HarmId): boolean => harmId === 'duplicates' || harmId === 'duplicatesIgnored';
+
+/** The last sentence of an explanation in which a consumer lost its partitions while it was at work. */
+export function explainRemoval(harmId: HarmId): string {
+  if (isRepeatHarm(harmId)) return 'Its records were handed out again, and processed twice.';
+  if (harmId === 'oneConsumerPerPartition') return 'Another consumer got its share while it was still working on it.';
+  return harmId === 'revocations'
+    ? 'So the work had to be shared out again.'
+    : 'Records waited while the work was shared out again.';
+}
+
+export const explainAbsence = (limitMs: number): string =>
+  `A silent consumer keeps its share of the stream for up to ${formatExactMs(limitMs)}, in case it comes back. No other may read that share meanwhile, so its records had to wait.`;
 
 /** The removals for one reason. If the harm is duplicates, only those that caused them. */
 export function findRemovals(run: StreamsEvidence, reason: RemovalReason, harmId: HarmId): readonly Removal[] {

@@ -17,7 +17,7 @@ import type { Entry } from '../../model/types.ts';
 import { getRecordMs } from '../recordCost.ts';
 import { describeLimit, IDEMPOTENT, OFFSET_WITH_RESULT } from './duplicates.ts';
 import { procedures } from './procedures.ts';
-import { findByTrigger, findExitFault, findRemovals, getRemovals } from './removals.ts';
+import { explainAbsence, explainRemoval, findByTrigger, findExitFault, findRemovals, getRemovals } from './removals.ts';
 import { getShorterSession } from './timeouts.ts';
 import { getDurationMs, getLongestBatchMs, getWaits, KAFKA_DEFAULTS, maxBy } from './timing.ts';
 import { REPEATS, type StreamsEvidence, type StreamsFailure, type StreamsFault, WAITS } from './types.ts';
@@ -49,6 +49,7 @@ export const uncommittedLag: StreamsFailure = {
     const { autoCommitMs } = KAFKA_DEFAULTS;
     return {
       cause: `The lag counts from the committed offsets, and the consumers commit only every ${formatExactMs(parameters.autoCommitMs)}. Of the ${formatCounted(lag, 'record')} in the lag, ${doneCount} are already processed.`,
+      explanation: `The consumers report how far they’ve read only every ${formatExactMs(parameters.autoCommitMs)}, and a record counts as waiting until then. So the backlog looks larger than it is.`,
       fixes: [parameters.autoCommitMs > autoCommitMs && { id: 'commit-more-often', changes: { autoCommitMs } }],
       advice: `The consumers are not behind. ${formatProcedure(procedures['alert-on-growth'])}`,
     };
@@ -64,8 +65,8 @@ export const blockedHandler: StreamsFailure = {
   isGeneral: true,
   detect(run, harmId) {
     const removal = findByTrigger(run, findRemovals(run, 'blockedWrite', harmId));
-    const fault =
-      removal?.fault ?? (harmId === 'lag' || harmId === 'longestWaitMs' ? findOutage(run, [RESULT_STORE]) : undefined);
+    const isWait = harmId === 'lag' || harmId === 'longestWaitMs';
+    const fault = removal?.fault ?? (isWait ? findOutage(run, [RESULT_STORE]) : undefined);
     if (fault === undefined) return undefined;
     const sequel =
       removal &&
@@ -74,6 +75,7 @@ export const blockedHandler: StreamsFailure = {
     return {
       fault,
       cause: `${capitalize(fault.text)} ${formatLength(fault)}. A consumer doesn’t go on until the album has saved its result.${sequel ?? ''}`,
+      explanation: `A consumer doesn’t go on until the album has saved its result, and no answer came. ${isWait ? 'So the records behind that one had to wait.' : `It was stuck for so long that it was dropped from the group. ${explainRemoval(harmId)}`}`,
       fixes: harmId === 'duplicates' ? [IDEMPOTENT, OFFSET_WITH_RESULT] : [],
       advice,
       adviceWithFixes: `Making the repeats harmless doesn’t end the hang. ${advice}`,
@@ -97,6 +99,10 @@ export const brokerUnreachable: StreamsFailure = {
     return {
       fault,
       cause: `${capitalize(fault.text)} ${formatLength(fault)}. ${need}`,
+      explanation:
+        fault.addresses.includes(BROKER) && harmId !== 'revocations'
+          ? 'Consumers get all their records from one broker, and no other can stand in for it. While it was out of reach, records had to wait.'
+          : `Consumers need the coordinator to report their progress and to keep their shares of the stream. It was out of reach. ${harmId === 'revocations' ? explainRemoval(harmId) : 'So records had to wait.'}`,
       advice: `${formatProcedure(procedures['repair-broker'])} Lockstep has only one broker.`,
       expectedDelayMs: fault.durationMs + getRecoveryMs(run),
     };
@@ -132,6 +138,7 @@ function detectSilentSoleConsumer(run: StreamsEvidence) {
     fault && {
       fault,
       cause: `${capitalize(fault.text)} ${formatLength(fault)}, and the group has no other consumer.`,
+      explanation: `The only consumer was ${fault.command.do === 'pause' ? 'frozen' : 'cut off'}, and there was no other to take over. So the records had to wait for it.`,
       advice: `Run a second consumer. It takes over ${usesLeases(run.parameters) ? 'once the leases have expired' : 'after the session timeout'}.`,
       expectedDelayMs: fault.durationMs + getRecoveryMs(run),
     }
@@ -156,6 +163,8 @@ export const consumersStopped: StreamsFailure = {
     return {
       fault,
       cause: `After ${fault?.text ?? `the last one stopped ${timeLink(exit)}`}, no consumer ${toMs < run.endMs ? 'was' : 'has been'} running for ${formatMs(durationMs)}.${limit}`,
+      explanation:
+        'Records wait in the stream until a consumer reads them. With no consumer running, they could only pile up.',
       advice:
         'The log keeps the records until the retention deletes them. Restart consumers automatically, and alert on the lag.',
       expectedDelayMs: durationMs + getRecordMs(run.getParametersAt(toMs)),
@@ -187,6 +196,7 @@ export const consumerAway: StreamsFailure = {
     return {
       fault,
       cause: `${absence}. Within the session timeout of ${formatExactMs(sessionTimeoutMs)}, an absent member keeps its partitions, and nobody else reads them.`,
+      explanation: explainAbsence(sessionTimeoutMs),
       fixes: [!fault.hasEnded && getShorterSession(run, fault.fromMs)],
       advice: 'That is the cost of not rebalancing at every freeze or restart.',
       expectedDelayMs: Math.min(fault.durationMs, sessionTimeoutMs) + getRecoveryMs(run),
@@ -209,6 +219,8 @@ export const slowConsumer: StreamsFailure = {
     return {
       fault,
       cause: `${capitalize(fault.text)} ${effect}. The group assigns partitions by their number, so a slow member keeps its share.`,
+      explanation:
+        'Each consumer keeps its share of the stream however slow it gets, and no other can help with it. So the slow consumer’s records had to wait.',
       advice: formatProcedure(procedures['replace-slow-consumer']),
       expectedDelayMs: fault.durationMs + run.longestJobMs,
     };
@@ -225,6 +237,7 @@ export const slowHandler: StreamsFailure = {
     if (HEADROOM * neededMs <= parameters.maxWaitMs) return undefined;
     return {
       cause: `Even without a backlog, it takes ${formatMs(neededMs)} to fetch, process and save a record. The longest wait allowed is ${formatExactMs(parameters.maxWaitMs)}.`,
+      explanation: `A single record takes ${formatMs(neededMs)} to fetch, process and save. So it takes long even when no other record is ahead of it.`,
       advice: 'More consumers don’t make one record faster. Speed up the handler, or allow a longer wait.',
       expectedDelayMs: neededMs,
     };

@@ -6,7 +6,7 @@ import { timeLink } from '#engine/narration/wording.ts';
 import { COORDINATOR } from '../../model/protocol/constants.ts';
 import { isOverloaded } from './capacity.ts';
 import { describeLimit, IDEMPOTENT } from './duplicates.ts';
-import { findByTrigger, findRemovals, getBatch, type Removal } from './removals.ts';
+import { explainRemoval, findByTrigger, findRemovals, getBatch, type Removal } from './removals.ts';
 import { getExtraTripMs, getLongestBatchMs, KAFKA_DEFAULTS, maxBy, SESSION_RANGE_MS, withSession } from './timing.ts';
 import { REMOVAL_HARMS, type StreamsEvidence, type StreamsFailure, type StreamsFix, WAITS } from './types.ts';
 
@@ -59,6 +59,7 @@ export const maxPollExceeded: StreamsFailure = {
         : { maxPollIntervalMs: timeoutFor(recordMs + commitMs), maxPollRecords: 1 };
     return {
       cause: `${describeBatch(size, recordMs, maxPollIntervalMs)}${commit}${slowdown ? ` because of ${slowdown.text}` : ''}, but the max poll interval is ${formatExactMs(maxPollIntervalMs)}. So ${run.name(consumer)} dropped out of the group ${timeLink(entry)}, before its next poll.`,
+      explanation: `A consumer must come back for more records within ${formatExactMs(maxPollIntervalMs)}, or it counts as stuck. One needed longer, so it was dropped from the group. ${explainRemoval(harmId)}`,
       fixes: [
         recordFits && smallerBatch(maxPollIntervalMs, recordMs),
         changes.maxPollIntervalMs > maxPollIntervalMs && { id: 'longer-poll-interval', changes },
@@ -81,6 +82,7 @@ export const batchOutlastsSession: StreamsFailure = {
     const sessionMs = timeoutFor(parameters.maxPollRecords * recordMs);
     return {
       cause: `During a cooperative rebalance, Kafka’s Java client sends no heartbeats until its next poll. ${describeBatch(size, recordMs, parameters.sessionTimeoutMs)}, so ${run.name(consumer)} missed ${describeLimit(batch, run)}, and was removed ${timeLink(entry)}.`,
+      explanation: `While the group is changing, a busy consumer sends no sign of life. One was busy for so long that it was taken for dead. ${explainRemoval(harmId)}`,
       fixes: [
         recordMs + commitMs < parameters.sessionTimeoutMs && smallerBatch(parameters.sessionTimeoutMs, recordMs),
         sessionMs <= SESSION_RANGE_MS.max && { id: 'longer-session', changes: withSession(sessionMs, parameters) },
@@ -113,6 +115,7 @@ export const sessionTooShort: StreamsFailure = {
     };
     return {
       cause: `${run.capitalisedName(consumer)} was healthy, but sends a heartbeat only every ${formatExactMs(heartbeatMs)}${delay}. So it ${isSessionOver ? 'missed' : 'didn’t hear of a rebalance within'} ${describeLimit(removal, run)}, and was removed ${timeLink(entry)}.`,
+      explanation: `A consumer shows that it’s alive by checking in regularly. A healthy one checked in too late, so it was taken for dead. ${explainRemoval(harmId)}`,
       // If the session has a usual length, it is the heartbeat that is wrong.
       fixes:
         sessionTimeoutMs < SESSION_RANGE_MS.min ? [longerSession, shorterHeartbeat] : [shorterHeartbeat, longerSession],
@@ -151,6 +154,8 @@ export const staticMemberGone: StreamsFailure = {
     return {
       fault: removal.fault,
       cause: `${run.capitalisedName(removal.consumer)} stopped cleanly, but a static member doesn’t leave the group. Its partitions waited for ${describeLimit(removal, run)}, until it was removed ${timeLink(removal.entry)}.`,
+      explanation:
+        'A consumer stopped, and the group kept its share of the stream for it, in case it was only restarting. No other could read that share meanwhile, so its records had to wait.',
       fixes: [{ id: 'dynamic-members', changes: { staticMembers: false } }, getShorterSession(run, removal.atMs)],
       advice: 'If a static member is to stay away, remove it from the group with the admin client.',
       expectedDelayMs: getDetectionMs(run),
@@ -172,6 +177,7 @@ export const crashDetection: StreamsFailure = {
     return {
       fault,
       cause: `After ${fault.text}, the group waited for ${describeLimit(removal, run)}. Only then did it remove ${run.name(consumer)}, and assign the partitions anew.`,
+      explanation: `${fault.command.do === 'crash' ? 'A dead consumer can’t say that it’s dead' : 'A silent consumer may be dead or just late'}, so the group waits up to ${formatExactMs(run.getParametersAt(atMs).sessionTimeoutMs)} for a sign of life. ${harmId === 'revocations' ? 'None came, so the work had to be shared out again.' : 'Nobody read its share of the stream meanwhile, so those records had to wait.'}`,
       fixes: [harmId !== 'revocations' && getShorterSession(run, atMs)],
       advice:
         'This is how a group recovers from a silent member. With a shorter session, brief freezes would cause rebalances too.',

@@ -20,6 +20,7 @@ export const workersDown: LeaderElectionFailure = {
     if (workers === 0)
       return {
         cause: 'The number of workers is 0, so the leader has nobody to assign jobs to.',
+        explanation: 'The leader only hands jobs out, and there was no worker to do them. So they piled up.',
         advice: 'Start workers.',
       };
     const now = at(run.endMs);
@@ -31,6 +32,8 @@ export const workersDown: LeaderElectionFailure = {
     return (
       fault && {
         cause: `After ${fault.text}, the jobs that were assigned there stayed undone. The leader assigns jobs to all workers in turn, and doesn’t check their health.`,
+        explanation:
+          'The leader hands jobs to each worker in turn, without checking that they get done. One worker couldn’t finish any, so its jobs piled up.',
         fault,
         advice:
           'Bring the worker back. An election watches only the leader, so workers need their own failure detection: let an assignment expire, and make jobs idempotent.',
@@ -55,6 +58,7 @@ export const leaderCannotWork: LeaderElectionFailure = {
     return (
       fault && {
         cause: `${run.capitalisedName(leader)} leads, but after ${fault.text}, it couldn’t get jobs done. The election doesn’t check whether the leader reaches its data.`,
+        explanation: `${cuts.includes(fault) ? 'The leader was cut off from data that it needs, but no election checks for that' : 'Every job depends on a service that had stopped, and no leader can work around that'}. So jobs piled up unfinished.`,
         fault,
         advice: cuts.includes(fault)
           ? `Repair the network. ${STEP_DOWN_WITHOUT_DATA} Alert on progress, not only on leadership.`
@@ -75,6 +79,7 @@ export const backlog: LeaderElectionFailure = {
     if (workers === 0 || load <= workers) return undefined;
     return {
       cause: `A job takes ${formatMs(processingMs + 2 * linkMs)} until its result is saved, so the arriving jobs need ${formatCounted(Math.ceil(load), 'worker')}. There ${workers === 1 ? 'is' : 'are'} only ${workers}.`,
+      explanation: `Jobs arrived faster than ${formatCounted(workers, 'worker')} could finish them. The leader only hands jobs out, so the extra ones piled up.`,
       fixes: [{ id: 'more-workers', changes: { workers: capacityFor(load) } }],
     };
   },

@@ -7,6 +7,7 @@ import { hasLockService } from '../../model/protocol/addresses.ts';
 import { getMaxSilenceMs } from '../../model/protocol/detector.ts';
 import { getLeaseTiming, getMaxRetryMs, getRoundTripMs } from '../../model/protocol/timing.ts';
 import { at, findLockServiceFault, findOutage, findStop, getCandidates, pickIncident } from './conditions.ts';
+import { formatState, TURNS } from './explain.ts';
 import { GAP_HARMS, type Gap, getGaps, getTotalMs } from './gaps.ts';
 import { describeDetector, HEARTBEATS_PER_TIMEOUT, USUAL_PHI_THRESHOLD } from './heartbeats.ts';
 import { getLeaseNoun } from './leases.ts';
@@ -141,6 +142,8 @@ export const leaseNotReleased: LeaderElectionFailure = {
     const { fault, parameters } = shutdown;
     return {
       cause: `Release on shutdown is off, so after ${fault.text}, its ${getLeaseNoun(parameters)} stayed in place. ${describeWait(parameters)}`,
+      explanation:
+        'The leader shut down without telling the lock service, so its turn kept running. No other coordinator may lead until that turn is over, so nobody handed out jobs.',
       fault,
       fixes: [{ id: 'release-on-stop', changes: { releasesOnStop: true } }],
       expectedDelayMs: Math.min(getTotalMs(shutdowns), shutdowns.length * getFailoverMs(parameters)),
@@ -158,10 +161,23 @@ export const herdEffect: LeaderElectionFailure = {
     const woken = watches.filter(({ atMicros }) => atMicros === first.atMicros).length;
     return {
       cause: `All standbys watch the leader instead of their predecessor. When the leader went ${timeLink(first)}, ${woken} of them were notified, and only one could lead.`,
+      explanation:
+        'Every waiting coordinator asks to be told when the leader goes. So they were all woken together, although only one of them can take over.',
       fixes: [{ id: 'watch-predecessor', changes: { watchesPredecessorOnly: true } }],
     };
   },
 };
+
+function explainFailover({ fault, isReleased, hasLease, began }: ReturnType<typeof getFailovers>[number]): string {
+  if (isReleased)
+    return 'The leader gave up its turn as it shut down. Another coordinator first has to find that out and ask for the lead, and nobody hands out jobs until then.';
+  const isLeaderStopped =
+    ['crash', 'pause', 'stop'].includes(fault.command.do) && fault.addresses.includes(began.address);
+  if (!isLeaderStopped)
+    return `${TURNS} This one couldn’t get through, so it lost the lead. Nobody hands out jobs until a new turn begins.`;
+  const wait = hasLease ? 'until its turn has run out' : 'a while before one of them takes over';
+  return `The other coordinators can’t tell a ${formatState(fault)} leader from a slow one. So they have to wait ${wait}, and nobody hands out jobs meanwhile.`;
+}
 
 export const failoverTime: LeaderElectionFailure = {
   id: 'failover-time',
@@ -190,6 +206,7 @@ export const failoverTime: LeaderElectionFailure = {
     const pauseAdvice = adviseOnPauses(failovers);
     return {
       cause: sentences.filter(Boolean).join(' '),
+      explanation: explainFailover(failover),
       fault,
       fixes: [shortenTimers(parameters, isReleased)],
       advice: isReleased

@@ -9,6 +9,7 @@ import { getNumber, hasLockService } from '../../model/protocol/addresses.ts';
 import { getMaxSilenceMs } from '../../model/protocol/detector.ts';
 import { getRoundTripMs } from '../../model/protocol/timing.ts';
 import { at, findCut, findSlowLink, findStop, getClock, pickIncident } from './conditions.ts';
+import { explainOutcome } from './explain.ts';
 import { electWithLease, getCappedTimeoutMs } from './standardFixes.ts';
 import { getTakeovers, OVERLAP_HARMS, OVERLAP_INVARIANTS, type Takeover } from './takeovers.ts';
 import type {
@@ -112,6 +113,7 @@ export const falseFailover: LeaderElectionFailure = {
         cause:
           `${run.capitalisedName(deposed)} was healthy, but ${run.name(successor)} suspected it, and took over ${timeLink(entry)}. ` +
           `Heartbeats are sent every ${formatExactMs(parameters.heartbeatIntervalMs)}, with ${describeDetector(parameters)}.${reasons}`,
+        explanation: `The leader keeps telling the others that it’s alive. One such message didn’t come in time, so another coordinator took over from a healthy leader. ${explainOutcome(harmId)}`,
         fixes: [...tolerateGap(parameters, gapMs), electWithLease(parameters)],
       };
     }
@@ -137,6 +139,7 @@ export const answerTimeoutTooShort: LeaderElectionFailure = {
       cause:
         `An answer takes up to ${formatMs(roundTripMs)}, but the answer timeout is ${formatExactMs(parameters.answerTimeoutMs)}. ` +
         `So a candidate leads before a higher one can object: ${run.name(deposed)} and ${run.name(successor)} both led ${timeLink(entry)}.`,
+      explanation: `A coordinator asks whether anyone objects before it takes the lead. It didn’t wait long enough for an answer to arrive. ${explainOutcome(harmId)}`,
       fixes: [
         { id: 'longer-answer-timeout', changes: { answerTimeoutMs: timeoutFor(roundTripMs) } },
         electWithLease(parameters),
@@ -165,6 +168,7 @@ export const splitBrain: LeaderElectionFailure = {
       : `${run.capitalisedName(successor)}${isOutranking ? ', which has the higher number,' : ''} ${lead}`;
     return {
       cause: `${what} ${method}, no lock service or majority has to agree.`,
+      explanation: `Each coordinator decides by itself whether to lead. One ${fault ? 'heard nothing from the leader and ' : ''}took over, while the old leader still believed that it led. ${explainOutcome(harmId)}`,
       fault,
       fixes: [electWithLease(parameters)],
       advice:

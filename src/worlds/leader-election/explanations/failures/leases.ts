@@ -9,6 +9,7 @@ import { hasLockService, LOCK_SERVICE } from '../../model/protocol/addresses.ts'
 import { getLeaseTiming, isJudgedByService } from '../../model/protocol/timing.ts';
 import type { Entry } from '../../model/types.ts';
 import { at, findLockServiceFault, findStop, getClock, getRenewalTime, pickIncident } from './conditions.ts';
+import { explainOutcome, formatState, TURNS } from './explain.ts';
 import { GAP_HARMS, type Gap, getGaps, getTotalMs, isExpiry } from './gaps.ts';
 import { LEASE_NEEDS_CLOCKS, procedures } from './procedures.ts';
 import { FENCING_TOKEN, getOrderedTimers, MAX_LEASE_MS } from './standardFixes.ts';
@@ -66,9 +67,13 @@ export const timersOutOfOrder: LeaderElectionFailure = {
     const changes = { ...getOrderedTimers(parameters), leaderStopsAtDeadline: true };
     const outcome = takeover ? describeTakeover(takeover, run) : describeStepDown(incident, run);
     const sentences = [describeTimerOrder(parameters), outcome];
+    const mistake = isRenewedTooRarely(parameters)
+      ? 'This one asks too rarely, so it lost the lead for no reason.'
+      : 'This one kept leading after its turn was over.';
     if (!parameters.leaderStopsAtDeadline) sentences.push('Stepping down at the deadline is off.');
     return {
       cause: sentences.join(' '),
+      explanation: `${TURNS} ${mistake} ${explainOutcome(harmId)}`,
       fixes: [{ id: 'renew-in-time', changes, trades: ['leaderlessMs'] }],
       expectedDelayMs: isAboutGaps ? getTotalMs(gaps) : undefined,
     };
@@ -118,8 +123,10 @@ export const leaderIgnoresDeadline: LeaderElectionFailure = {
       .map((takeover) => toMissedRenewal(takeover, run));
     const missed = pickIncident(run, missedRenewals);
     if (missed === undefined) return undefined;
+    const who = missed.fault?.addresses.includes(missed.deposed) ? `A ${formatState(missed.fault)} leader` : 'This one';
     return {
       cause: describeMissedRenewal(missed, run),
+      explanation: `${TURNS} ${who} couldn’t, but carried on after it was replaced. ${explainOutcome(harmId)}`,
       fault: missed.fault,
       fixes: [{ id: 'step-down', changes: { leaderStopsAtDeadline: true }, trades: ['leaderlessMs'] }, FENCING_TOKEN],
     };
@@ -210,6 +217,7 @@ function detectEarlyStepDown(run: Evidence): LeaderElectionDetection | undefined
     cause:
       `Because of ${fault.text}, its deadline of ${formatMs(deadlineMs)} passed in ${formatMs(trueDeadlineMs)}, before a renewal was answered. ` +
       `It stepped down ${timeLink(began)}.`,
+    explanation: `${TURNS} This one’s clock ran fast, so it thought its time was up and stopped too early. ${explainOutcome('leaderlessMs')}`,
     fault,
     advice: CLOCK_ADVICE,
     expectedDelayMs: getTotalMs(stepDowns),
@@ -222,6 +230,7 @@ function detectLateStepDown(run: Evidence, harmId: LeaderElectionHarmId): Leader
   if (stepDown === undefined) return undefined;
   return {
     cause: describeLateStepDown(stepDown, run),
+    explanation: `A leader times its turn by its own clock. The clocks ran at different speeds, so it thought it had time left when it had been replaced. ${explainOutcome(harmId)}`,
     fault: stepDown.fault,
     fixes: [FENCING_TOKEN, findLongerLeaseFix(stepDown)],
     advice: CLOCK_ADVICE,
@@ -277,7 +286,7 @@ function getGapsByRejection(grant: Entry<'leaseGranted'>, run: Evidence): readon
 export const lockStateLost: LeaderElectionFailure = {
   id: 'lock-state-lost',
   harms: [...OVERLAP_HARMS, ...GAP_HARMS],
-  detect(run) {
+  detect(run, harmId) {
     const reuse = findTokenReuse(run);
     if (reuse === undefined) return undefined;
     const { wipe, oldGrant, newGrant } = reuse;
@@ -285,6 +294,7 @@ export const lockStateLost: LeaderElectionFailure = {
       cause:
         `After ${wipe.text}, it had forgotten who leads, and that it had reached fencing token ${oldGrant.data.token}. ` +
         `It gave ${run.name(newGrant.data.holder)} token ${newGrant.data.token} ${timeLink(newGrant)}.`,
+      explanation: `Only the lock service knows who leads, and it forgot that when its disk was wiped. It gave the lead out afresh, which clashed with the earlier turns. ${explainOutcome(harmId)}`,
       fault: wipe,
       advice: formatProcedure(procedures['durable-locks']),
       expectedDelayMs: getTotalMs(getGapsByRejection(oldGrant, run)) + run.metric('splitBrainMs'),

@@ -2,6 +2,7 @@ import { formatMs } from '#common/format/duration.ts';
 import { getEntryMs } from '#engine/narration/runEvents.ts';
 import { getCoordinators, hasLockService, LOCK_SERVICE } from '../../model/protocol/addresses.ts';
 import { at, findCut, findOutage, findStop, getCandidates, pickIncident } from './conditions.ts';
+import { TURNS } from './explain.ts';
 import { FIND_PAUSES, getFailoverMs } from './failover.ts';
 import { findGapParts, GAP_HARMS, getGaps, getTotalMs } from './gaps.ts';
 import { getLeaseNoun } from './leases.ts';
@@ -43,6 +44,8 @@ export const noStandby: LeaderElectionFailure = {
     const smallGain = `A standby would gain little in this run: the coordinator was gone for ${formatMs(fault.durationMs)}, and a failover takes up to ${formatMs(failoverMs)}. You need one for longer outages.`;
     return {
       cause: `${reason}. After ${fault.text}, no other could take over.`,
+      explanation:
+        'Only one coordinator can lead here, and no other stands by to take over. While it was away, nobody handed out jobs.',
       fault,
       fixes: [{ id: 'elected-standby', changes, trades: REPEATED_JOBS }],
       advice: fault.durationMs < 2 * failoverMs ? [smallGain, pauseAdvice].filter(Boolean).join(' ') : undefined,
@@ -62,6 +65,8 @@ export const allCoordinatorsDown: LeaderElectionFailure = {
     return (
       fault && {
         cause: `After ${fault.text}, no coordinator was left to lead. For ${formatMs(getTotalMs(parts))}, none of them was running.`,
+        explanation:
+          'Only a running coordinator can take over as the leader, and none was left. So nobody handed out jobs.',
         fault,
         advice:
           'No election helps without a candidate. Restart failed coordinators automatically, spread them over zones, and deploy them one at a time.',
@@ -86,6 +91,8 @@ export const lockServiceUnreachable: LeaderElectionFailure = {
     const repair = fault.hasEnded ? `Find out why ${service} failed.` : `Repair ${service}.`;
     return {
       cause: `After ${fault.text}, ${who} from the lock service, so nobody could hold a ${getLeaseNoun(run.parameters)}.`,
+      explanation:
+        'Only the lock service can make a coordinator the leader, and only for a short turn. No coordinator got an answer from it, so nobody could lead or hand out jobs.',
       fault,
       advice: `Stopping is the safe outcome. ${repair} ${isDown ? REPLICATE_LOCK_SERVICE : ADD_SECOND_ROUTE}`,
       expectedDelayMs: getTotalMs(parts),
@@ -116,6 +123,7 @@ export const oneWayLink: LeaderElectionFailure = {
     if (fault === undefined || !hasStandby(run)) return undefined;
     return {
       cause: `After ${fault.text}, the requests of a coordinator still arrived, but the answers didn’t. So it couldn’t lead, yet it kept the ${getLeaseNoun(run.parameters)} from the standbys.`,
+      explanation: `${TURNS} One coordinator got the turn, but the answers never reached it. So it didn’t lead, and nobody else was allowed to.`,
       fault,
       advice: `${EXIT_WITHOUT_ANSWERS} Alert when the holder of the lease does no work.`,
       expectedDelayMs: getTotalMs(parts),

@@ -18,6 +18,7 @@ import {
   type PeriodMs,
   pickIncident,
 } from './conditions.ts';
+import { explainOutcome, TURNS } from './explain.ts';
 import { getFailoverMs } from './failover.ts';
 import { GAP_HARMS, type Gap, getGaps, getTotalMs, isExpiry } from './gaps.ts';
 import { isRenewedTooRarely } from './leases.ts';
@@ -117,7 +118,7 @@ function findGapStall(run: Evidence, gap: Gap): Stall | undefined {
 export const renewalTooSlow: LeaderElectionFailure = {
   id: 'renewal-too-slow',
   harms: GAP_HARMS,
-  detect(run) {
+  detect(run, harmId) {
     if (!hasLockService(run.parameters.strategy)) return undefined;
     const stalls = getGaps(run).flatMap((gap) => {
       const stall = findGapStall(run, gap);
@@ -147,6 +148,7 @@ export const renewalTooSlow: LeaderElectionFailure = {
       outlastSilence({ ...parameters, retryPeriodMs }, stall.stallMs + retryPeriodMs);
     return {
       cause: `${sentence} ${describeTimers(parameters)} ${outcome}`,
+      explanation: `${TURNS} ${began ? 'The answer didn’t come in time, so a healthy leader had to stop.' : 'The answers didn’t come in time, so no coordinator could even begin.'} ${explainOutcome(harmId)}`,
       fault,
       fixes: [fix && { ...fix, trades: REPEATED_JOBS }],
       advice: fix

@@ -7,6 +7,7 @@ import type { Params } from '../../model/parameters.ts';
 import { hasLockService, STORAGE } from '../../model/protocol/addresses.ts';
 import { isLate } from '../../model/protocol/fence.ts';
 import { at, findLockServiceFault, findSlowLink, findStop, pickIncident } from './conditions.ts';
+import { explainOutcome } from './explain.ts';
 import { describeWait, FIND_PAUSES } from './failover.ts';
 import { FENCING, FENCING_TOKEN, IDEMPOTENT } from './standardFixes.ts';
 import {
@@ -22,10 +23,12 @@ import type { LeaderElectionEvidence as Evidence, LeaderElectionFailure } from '
 
 /* Failures that reach the data: stale writes, duplicates and lost jobs. */
 
+const NUMBERS = 'Storage tells an old leader from a new one by a number on each write.';
+
 export const brokenFencing: LeaderElectionFailure = {
   id: 'broken-fencing',
   harms: BAD_WRITE_HARMS,
-  detect(run) {
+  detect(run, harmId) {
     const fixes = [{ id: 'durable-rising-token', changes: FENCING }] as const;
     for (const write of getStaleWrites(run)) {
       const { storageChecksTokens, storageRemembersToken, tokenRisesAtGrant } = run.getParametersAt(getEntryMs(write));
@@ -34,12 +37,14 @@ export const brokenFencing: LeaderElectionFailure = {
       if (!tokenRisesAtGrant)
         return {
           cause: `A new leader gets no new fencing token, so storage can’t tell leaders apart. It ${accepted}`,
+          explanation: `${NUMBERS} But every leader gets the same number, so an old one wasn’t stopped. ${explainOutcome(harmId)}`,
           fixes,
         };
       const restart = run.last('restarted', ({ id, address }) => id < write.id && address === STORAGE);
       if (!storageRemembersToken && restart !== undefined)
         return {
           cause: `Storage doesn’t keep the highest fencing token on disk, and forgot it when it restarted ${timeLink(restart)}. It ${accepted}`,
+          explanation: `${NUMBERS} It forgot the latest number when it restarted, so an old leader wasn’t stopped. ${explainOutcome(harmId)}`,
           fixes,
         };
     }
@@ -89,6 +94,13 @@ export const zombieLeader: LeaderElectionFailure = {
     const check = isChecked(write)
       ? 'Storage checks fencing tokens, but that protects it only from the new leader’s first write onward.'
       : 'Storage doesn’t check fencing tokens.';
+    const mechanism =
+      fault?.command.do === 'pause' && fault.addresses.includes(write.data.from)
+        ? 'A frozen leader doesn’t notice that it’s being replaced. It woke up and finished a write that it had begun.'
+        : 'A leader was replaced, but one of its writes reached storage only after that.';
+    const outcome = isAboutDuplicates
+      ? 'Storage accepted it, so a job was handed out and done twice.'
+      : 'Storage doesn’t check who leads, so it accepted that write after the new leader’s.';
     const isAskedFirst = leaderChecksBeforeWrite && hasLockService(strategy);
     return {
       cause:
@@ -96,6 +108,7 @@ export const zombieLeader: LeaderElectionFailure = {
         (isAskedFirst
           ? ' The leader checks its lease before each write, but can lose it between the check and the write.'
           : ''),
+      explanation: `${mechanism} ${outcome}`,
       fault,
       fixes: [
         FENCING_TOKEN,
@@ -138,6 +151,8 @@ export const fencedZombie: LeaderElectionFailure = {
       cause:
         `After ${fault.text}, ${run.name(successor)} was put in charge ${timeLink(entry)}. ` +
         `The freeze lasted ${formatMs(fault.durationMs)}, and ${run.name(deposed)} woke up believing that it still led. ${describeWait(parameters)}`,
+      explanation:
+        'A frozen leader doesn’t notice time passing. Another coordinator took over meanwhile, so when the old one woke up, both believed that they led.',
       fault,
       advice: `No lease can prevent that, because a freeze can outlast any lease. ${describeFencing(parameters, run.metric('lateWritesAccepted'))} ${FIND_PAUSES}`,
     };
@@ -156,6 +171,14 @@ function describeRepeat(run: Evidence, jobId: number, [first, second]: readonly 
   return `A worker got no answer in time when it saved the result of job ${jobId}, and saved it again ${timeLink(duplicate)}.`;
 }
 
+function explainRepeat(run: Evidence, jobId: number, writes: readonly Write[]): string {
+  if (writes.length > 1)
+    return 'A leader hands a job out unless it has heard that this already happened. That news didn’t come in time, so the job was handed out and done twice.';
+  return run.all('workStarted', ({ data }) => data.jobId === jobId).length > 1
+    ? 'Storage sends a job again until a worker reports it as done. That report didn’t come in time, so the job was done twice.'
+    : 'A worker saved a job’s result, but heard nothing back in time. It couldn’t know that this had worked, so it saved the result twice.';
+}
+
 export const reassignedJob: LeaderElectionFailure = {
   id: 'reassigned-job',
   harms: ['jobsDoneTwice'],
@@ -165,6 +188,7 @@ export const reassignedJob: LeaderElectionFailure = {
     return (
       job && {
         cause: `${describeRepeat(run, job.jobId, job.writes)} Results are not idempotent, so the job took effect twice.`,
+        explanation: explainRepeat(run, job.jobId, job.writes),
         fixes: [IDEMPOTENT],
       }
     );
@@ -181,6 +205,8 @@ export const wipedDisk: LeaderElectionFailure = {
     return (
       fault && {
         cause: `The only durable copy of a job is on one disk. After ${fault.text}, nobody knew of the jobs that were there.`,
+        explanation:
+          'Each unfinished job is stored on a single disk, with no copy anywhere else. When that disk was wiped, its jobs were gone for good.',
         fault,
         advice:
           'An election replaces a coordinator, not data. Replicate the job list and the assignments, and confirm a job only once it is on several disks.',

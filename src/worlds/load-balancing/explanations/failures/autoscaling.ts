@@ -5,6 +5,7 @@ import { clamp, maxOf } from '#common/utils/math.ts';
 import { capacityFor, HEADROOM, HOUR_MS, MINUTE_MS, timeoutFor } from '#engine/failures/formulas.ts';
 import { getEntryMs } from '#engine/narration/runEvents.ts';
 import { usesAutoscaler } from '../../model/protocol/autoscaler.ts';
+import { explainCongestion } from './explain.ts';
 import { addWorkers, adviseBackpressure } from './fixes.ts';
 import { describeLoad, findPeak, getCapacity, getUtilisation } from './load.ts';
 import { procedures } from './procedures.ts';
@@ -23,13 +24,14 @@ export const autoscalerCeiling: DistributionFailure = {
   id: 'autoscaler-ceiling',
   harms: CONGESTION_HARMS,
   isGeneral: true,
-  detect(run) {
+  detect(run, harmId) {
     const peak = findScaledPeak(run);
     if (peak === undefined || getUtilisation(peak) < 1) return undefined;
     const maximum = getCapacity(peak.parameters);
     if (!run.periods.some(({ workers }) => workers >= maximum)) return undefined;
     return {
       cause: `${describeLoad(peak)}, but the autoscaler’s maximum is ${maximum}.`,
+      explanation: `Workers are added automatically as more jobs arrive, but only up to ${maximum}. That was too few to keep up. ${explainCongestion(harmId)}`,
       fixes: [{ id: 'higher-maximum', changes: { maxWorkers: capacityFor(peak.load) } }, addWorkers(run)],
       adviceWithFixes: adviseBackpressure(peak.parameters),
     };
@@ -40,7 +42,7 @@ export const autoscalerTargetTooHigh: DistributionFailure = {
   id: 'autoscaler-target-too-high',
   harms: CONGESTION_HARMS,
   isGeneral: true,
-  detect(run) {
+  detect(run, harmId) {
     const peak = findScaledPeak(run);
     if (peak === undefined) return undefined;
     const { jobsPerWorker, minWorkers } = peak.parameters;
@@ -49,6 +51,7 @@ export const autoscalerTargetTooHigh: DistributionFailure = {
     if (jobsPerWorker < HEADROOM * USUAL_JOBS_PER_WORKER || peak.load < minWorkers || !explainsWaits) return undefined;
     return {
       cause: `The autoscaler aims at ${formatNumber(jobsPerWorker)} unfinished jobs for each worker. A job takes ${formatMs(peak.jobMs)}, so it adds no worker until jobs wait about ${formatMs(waitMs)}.`,
+      explanation: `Workers are added automatically, but only once each of them has a long line of jobs. ${explainCongestion(harmId)}`,
       fixes: [{ id: 'lower-target', changes: { jobsPerWorker: USUAL_JOBS_PER_WORKER } }],
     };
   },
@@ -58,7 +61,7 @@ export const autoscalerFlapping: DistributionFailure = {
   id: 'autoscaler-flapping',
   harms: CONGESTION_HARMS,
   isGeneral: true,
-  detect(run) {
+  detect(run, harmId) {
     const steps = run.all('scaled');
     const isScaleIn = ({ data }: (typeof steps)[number]) => data.to < data.from;
     const reversals = steps.flatMap((step, index) => {
@@ -73,6 +76,7 @@ export const autoscalerFlapping: DistributionFailure = {
       scaleDownAfterMs === 0 ? 'It has no scale-in delay' : `Its scale-in delay is ${formatExactMs(scaleDownAfterMs)}`;
     return {
       cause: `The autoscaler removed workers and then had to add some again, ${formatTimes(reversals.length)}. ${delay}, and a new worker takes ${formatExactMs(workerStartMs)} to start.`,
+      explanation: `Workers were removed automatically in each quiet spell. When more jobs came again, new workers first had to start. ${explainCongestion(harmId)}`,
       fixes: [
         {
           id: 'longer-scale-in-delay',
@@ -87,7 +91,7 @@ export const autoscalingLag: DistributionFailure = {
   id: 'autoscaling-lag',
   harms: CONGESTION_HARMS,
   isGeneral: true,
-  detect(run) {
+  detect(run, harmId) {
     const peak = findScaledPeak(run);
     if (peak === undefined) return undefined;
     const { scaleEveryMs, workerStartMs, minWorkers } = peak.parameters;
@@ -97,6 +101,7 @@ export const autoscalingLag: DistributionFailure = {
     const lagMs = scaleEveryMs + workerStartMs;
     return {
       cause: `${describeLoad(peak)}, but there ${fewest === 1 ? 'was' : 'were'} ${fewest === 0 ? 'none' : `only ${fewest}`} for a time. The autoscaler’s minimum is ${formatCounted(minWorkers, 'worker')}, it decides every ${formatExactMs(scaleEveryMs)}, and a new worker takes ${formatExactMs(workerStartMs)} to start.`,
+      explanation: `Workers are added automatically, but it takes time to notice the need and start them. Until then, there were too few. ${explainCongestion(harmId)}`,
       fixes: [addWorkers(run)],
       adviceWithFixes: `${procedures['scale-sooner'].name}. You then need fewer idle workers.`,
       // The first workers keep the jobs that they are given until the others are ready.

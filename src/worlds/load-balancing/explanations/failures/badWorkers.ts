@@ -12,6 +12,7 @@ import { KEEPALIVE_TIMEOUT_MS } from '../../model/protocol/keepalive.actions.ts'
 import { prefersIdleWorkers } from '../../model/protocol/policies/index.ts';
 import type { Entry } from '../../model/types.ts';
 import { findBlips, findBrokenPeriod } from './blips.ts';
+import { explainCongestion } from './explain.ts';
 import {
   addWorkers,
   getClientTimeoutMs,
@@ -221,6 +222,34 @@ function describeDeadBackend(backend: DeadBackend, harmId: string, run: Distribu
   return sentences.join(' ');
 }
 
+function explainSilence({ fault }: DeadBackend): string {
+  if (isProcessCrash(fault)) return 'A worker whose program has crashed can’t do any job.';
+  if (fault.command.do === 'crash') return 'A dead machine can’t say that it’s dead.';
+  return fault.command.do === 'pause'
+    ? 'A frozen worker can’t say that it’s frozen.'
+    : 'A cut-off worker can’t say that it’s cut off.';
+}
+
+function explainRouting({ fault, workers, sent }: DeadBackend, run: DistributionEvidence): string {
+  if (sent === 0) return 'The load balancer had already sent work there.';
+  if (sent === 1) return 'The load balancer still sent a job there.';
+  const ejection = run.first(
+    ['workerTakenOut', 'workerReplaced', 'breakerOpened'],
+    (entry) => workers.includes(entry.data.worker) && isDuring(entry, fault),
+  );
+  return ejection
+    ? 'Until the load balancer noticed, it kept sending jobs there.'
+    : 'The load balancer didn’t notice, so it kept sending jobs there.';
+}
+
+function explainUnanswered({ causesMostTimeouts }: DeadBackend, harmId: string): string {
+  if (harmId === 'lost') return 'Nobody ever did that work.';
+  if (harmId === 'failures') return 'That work failed.';
+  if (harmId === 'gaveUp' && causesMostTimeouts) return 'Clients waited in vain for an answer, and gave up.';
+  if (harmId === 'gaveUp' || harmId === 'refused' || harmId === 'takenOut') return explainCongestion(harmId);
+  return 'Jobs were stuck there, or had to wait for the remaining workers.';
+}
+
 export const deadBackend: DistributionFailure = {
   id: 'dead-backend',
   harms: ['lost', 'failures', ...CONGESTION_HARMS, 'takenOut'],
@@ -230,6 +259,7 @@ export const deadBackend: DistributionFailure = {
     const { fault, parameters, fillsLimit } = backend;
     return {
       cause: describeDeadBackend(backend, harmId, run),
+      explanation: `${explainSilence(backend)} ${explainRouting(backend, run)} ${explainUnanswered(backend, harmId)}`,
       fault,
       fixes: getDeadBackendFixes(backend, run),
       advice: canUseHealthChecks(run, parameters)
@@ -329,6 +359,18 @@ function describeFailingBackend(backend: FailingBackend, harmId: string, run: Di
   return sentences.join(' ');
 }
 
+function explainFailingBackend(backend: FailingBackend, harmId: string, run: DistributionEvidence): string {
+  if (harmId !== 'failures')
+    return `A broken worker spends a long time on each job, only to fail it. ${explainCongestion(harmId)}`;
+  const broken = 'A broken worker still takes jobs, but fails every one.';
+  if (backend.areAllWorkersBroken) return `${broken} The load balancer had no healthy worker to send them to.`;
+  if (run.first('breakerOpened', ({ data }) => backend.workers.includes(data.worker)))
+    return `${broken} The load balancer only finds that out from failed jobs${backend.failedTestCount > 0 ? ', and later risks more to see whether the worker has recovered' : ', so it stopped too late for those'}.`;
+  return backend.attractsJobs
+    ? `${broken} It fails so fast that it always looks free, so it kept getting new jobs.`
+    : `${broken} The load balancer kept sending jobs there, as if nothing were wrong.`;
+}
+
 function getFailingBackendAdvice({ isTransient, areAllWorkersBroken }: FailingBackend): string {
   if (isTransient) return 'The fault was short, and is over. Clients can bridge such a blip by retrying with backoff.';
   if (areAllWorkersBroken) return ROLL_BACK_ADVICE;
@@ -345,7 +387,12 @@ export const passingErrors: DistributionFailure = {
   detect(run, harmId) {
     const backend = findFailingBackend(run);
     if (backend === undefined || !isPassing(backend)) return undefined;
-    return { cause: describeFailingBackend(backend, harmId, run), advice: getFailingBackendAdvice(backend) };
+    return {
+      cause: describeFailingBackend(backend, harmId, run),
+      explanation:
+        'A broken worker still takes jobs, but fails every one. The trouble soon passed, but the jobs that arrived meanwhile had already failed.',
+      advice: getFailingBackendAdvice(backend),
+    };
   },
 };
 
@@ -362,6 +409,7 @@ export const failingBackend: DistributionFailure = {
     if (harmId !== 'failures' && backend.isTransient && findBlips(run).length > 0) return undefined;
     return {
       cause: describeFailingBackend(backend, harmId, run),
+      explanation: explainFailingBackend(backend, harmId, run),
       fixes: getFailingBackendFixes(backend),
       advice: getFailingBackendAdvice(backend),
     };
@@ -422,18 +470,24 @@ function describeSlowBackend({ fault, sent, parameters }: SlowBackend): string {
 export const slowBackend: DistributionFailure = {
   id: 'slow-backend',
   harms: [...CONGESTION_HARMS, 'takenOut'],
-  detect(run) {
+  detect(run, harmId) {
     const backend = findSlowBackend(run);
     if (backend === undefined) return undefined;
     const { fault, parameters } = backend;
     const cause = describeSlowBackend(backend);
+    const mechanism =
+      ignoresLoad(parameters) && parameters.workers > 1 && backend.sent > 1
+        ? 'The load balancer doesn’t look at how busy a worker is, so it kept sending jobs to the slow one.'
+        : 'A slow worker takes longer over each job, so fewer jobs get done.';
+    const explanation = `${mechanism} ${explainCongestion(harmId)}`;
     if (parameters.workers === 1) {
       const advice = 'Find out what slows the worker down. Run a second one, so that requests can go around it.';
-      return { cause, fault, advice };
+      return { cause, explanation, fault, advice };
     }
     if (isOverloadedDuring(fault, run)) return undefined;
     return {
       cause,
+      explanation,
       fault,
       fixes: getSlowBackendFixes(backend, run),
       advice: `${formatProcedure(procedures['replace-slow-instance'])} Keep enough capacity to do without it.`,

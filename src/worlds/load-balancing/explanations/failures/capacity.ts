@@ -4,6 +4,7 @@ import { capacityFor, HEADROOM } from '#engine/failures/formulas.ts';
 import { timeLink } from '#engine/narration/wording.ts';
 import { usesAutoscaler } from '../../model/protocol/autoscaler.ts';
 import type { Entry } from '../../model/types.ts';
+import { explainCongestion } from './explain.ts';
 import { addWorkers, adviseBackpressure, shedLoad } from './fixes.ts';
 import {
   compareLoad,
@@ -74,6 +75,7 @@ export const limitTooLow: DistributionFailure = {
     if (harmId === 'gaveUp' && hadEarlierTimeout) return undefined;
     return {
       cause: describeLimit(reached),
+      explanation: `The load balancer lets in only ${formatCounted(reached.limit, 'job')} at a time, although the workers could handle more. ${explainCongestion(harmId)}`,
       fixes: [{ id: 'higher-limit', changes: { openJobsLimit: reached.recommendedLimit } }],
     };
   },
@@ -95,11 +97,17 @@ export const overload: DistributionFailure = {
   id: 'overload',
   harms: [...CONGESTION_HARMS, 'takenOut'],
   isGeneral: true,
-  detect(run) {
+  detect(run, harmId) {
     const peak = findPeak(run, ({ parameters }) => !usesAutoscaler(parameters));
     if (peak === undefined || getUtilisation(peak) < 1) return undefined;
+    const pool = formatCounted(peak.parameters.workers, 'worker');
+    const mechanism =
+      getUtilisation(peak) > 1
+        ? `Jobs arrived faster than ${pool} could finish them, so the line of waiting jobs grew.`
+        : `Jobs arrived just as fast as ${pool} could finish them, which left no time to catch up.`;
     return {
       cause: `${compareLoad(peak)}.`,
+      explanation: `${mechanism} ${explainCongestion(harmId)}`,
       fixes: [findLargerPoolFix(peak, run), shedLoad(peak)],
       adviceWithFixes: adviseBackpressure(peak.parameters),
     };
@@ -144,13 +152,22 @@ function findShortage(run: DistributionEvidence): Shortage | undefined {
 export const noSpareCapacity: DistributionFailure = {
   id: 'no-spare-capacity',
   harms: CONGESTION_HARMS,
-  detect(run) {
+  detect(run, harmId) {
     const shortage = findShortage(run);
     if (shortage === undefined) return undefined;
     // One more worker is no answer to faults that take away all of several.
     const totalOutage = findTotalOutage(run);
     if (totalOutage !== undefined && totalOutage.count > 1) return undefined;
-    return { cause: describeShortage(shortage), fault: shortage.fault, fixes: [addWorkers(run, 1)] };
+    const mechanism =
+      shortage.workerCount === 1
+        ? 'There is only one worker, so no other could step in for it.'
+        : `It takes all ${shortage.workerCount} workers to keep up with the jobs. With one missing, the rest had no time to spare.`;
+    return {
+      cause: describeShortage(shortage),
+      explanation: `${mechanism} ${explainCongestion(harmId)}`,
+      fault: shortage.fault,
+      fixes: [addWorkers(run, 1)],
+    };
   },
 };
 

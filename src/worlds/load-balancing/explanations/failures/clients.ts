@@ -6,6 +6,7 @@ import { HEADROOM } from '#engine/failures/formulas.ts';
 import { getEntryMs } from '#engine/narration/runEvents.ts';
 import { timeLink } from '#engine/narration/wording.ts';
 import { getCopyId } from '../../model/protocol/job.ts';
+import { explainCongestion } from './explain.ts';
 import { addWorkers, getClientTimeoutMs, shedLoad } from './fixes.ts';
 import { compareLoad, getCapacity, getPhases, getTravelMs, getUtilisation, getWorkMsByJob } from './load.ts';
 import { findWorkerFaults, isDuring } from './outages.ts';
@@ -19,7 +20,7 @@ const RETRY_BUDGET = 0.1;
 export const clientTimeoutTooShort: DistributionFailure = {
   id: 'client-timeout-too-short',
   harms: ['gaveUp', 'waitingTimeP95Ms'],
-  detect(run) {
+  detect(run, harmId) {
     const timedOut = new Set(run.all('clientGaveUp').map(({ data }) => data.itemId));
     const workMsByJob = getWorkMsByJob(run);
     const hopeless = run.all('itemCreated').flatMap((job) => {
@@ -40,6 +41,7 @@ export const clientTimeoutTooShort: DistributionFailure = {
     const moreWorkers = getUtilisation(lastPhase) >= 1 && addWorkers(run);
     return {
       cause: `A request takes up to ${formatMs(maxOf(hopeless.map(({ requestMs }) => requestMs)))} even if it never waits, but the client timeout is ${formatExactMs(clientTimeoutMs)}.${retries}`,
+      explanation: `A client waits only ${formatExactMs(clientTimeoutMs)}, which is too short for some jobs even if they start immediately. So clients gave up${harmId === 'gaveUp' ? ' before the answer could come' : ', but their jobs still took up workers while other jobs waited'}.`,
       fixes:
         timeoutMs === undefined
           ? []
@@ -101,6 +103,8 @@ export const retryDuplicates: DistributionFailure = {
     const advice = formatProcedure(procedures['idempotency-key']);
     return {
       cause: describeRepeat(repeat, run),
+      explanation:
+        'A client that hears of no success in time sends its job again. It can’t know that the first copy gets done anyway, so the job was done twice.',
       fixes: [timeoutMs !== undefined && { id: 'longer-client-timeout', changes: { clientTimeoutMs: timeoutMs } }],
       advice,
       adviceWithFixes: `${advice} A longer timeout only makes duplicates rarer.`,
@@ -128,7 +132,7 @@ const STORM_CURES: readonly string[] = ['openJobsLimit', 'retryBudget', 'maxAtte
 export const retryStorm: DistributionFailure = {
   id: 'retry-storm',
   harms: CONGESTION_HARMS,
-  detect(run) {
+  detect(run, harmId) {
     const workerFaults = findWorkerFaults(run);
     const copies = findExtraCopies(run, workerFaults);
     const [first] = copies;
@@ -146,6 +150,7 @@ export const retryStorm: DistributionFailure = {
     const budget = retryBudget === 0 ? 'no retry budget' : `a retry budget of ${formatShare(retryBudget)}`;
     return {
       cause: `${compareLoad(phase, workers)}. But clients time out after ${formatExactMs(clientTimeoutMs)} and make up to ${maxAttempts} attempts, with ${budget}. That gave the workers ${formatCounted(copies.length, 'extra copy', 'extra copies')}, the first ${timeLink(first)}, which is more than they can do.`,
+      explanation: `A client that waits too long sends its job again, but the workers still do the old copy too. That extra work made the waits even longer. ${explainCongestion(harmId)}`,
       fixes: [{ id: 'retry-budget', changes: { retryBudget: RETRY_BUDGET } }, shedLoad(phase)],
     };
   },

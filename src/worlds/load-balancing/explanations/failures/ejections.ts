@@ -14,6 +14,7 @@ import { DISPATCHER, getWorkerNumber } from '../../model/protocol/index.ts';
 import { getPlatform } from '../../model/services.ts';
 import type { Entry } from '../../model/types.ts';
 import { describeBlip, findBlips, findBrokenPeriod, getBlipFixes } from './blips.ts';
+import { explainCongestion } from './explain.ts';
 import {
   getProbeTimeoutMs,
   MAX_PROBE_TIMEOUT_MS,
@@ -41,6 +42,8 @@ const LASTING_SHARE = 0.25;
 const MAX_CHECK_TIMEOUT_MS = 2 * MINUTE_MS;
 /** A higher healthy threshold is unusual. */
 const MAX_USUAL_HEALTHY_AFTER = 5;
+
+const PINGS = 'The load balancer pings each worker to see whether it’s alive.';
 
 type Ejection = Entry<'workerTakenOut' | 'workerReplaced'>;
 
@@ -136,9 +139,11 @@ export const livenessKillsBusy: DistributionFailure = {
     if (first === undefined) return undefined;
     const failed = run.all('connectionFailed', ({ data }) => data.isUnhealthy === true).length;
     const { replace } = getPlatform(run.parameters);
+    const outcome = harmId === 'failures' ? 'That made its jobs fail.' : explainCongestion(harmId);
     const when = `${restarts.length > 1 ? `${formatTimes(restarts.length)}, first ` : ''}${timeLink(first)}`;
     return {
       cause: `${describeLateChecks(run, first)} So a worker that was only busy was ${replace.participle} ${when}.${failed > 0 ? ` That failed ${formatCounted(failed, 'attempt')}.` : ''}`,
+      explanation: `${PINGS} One was working but answered late, so it was taken for dead and ${replace.participle}.${harmId === 'restarts' ? '' : ` ${outcome}`}`,
       fixes: [
         tolerateBusyWorker(run, first),
         { id: 'readiness-only', changes: { whenUnhealthy: 'takeOut' }, trades: ['takenOut'] },
@@ -168,6 +173,7 @@ export const hungWorker: DistributionFailure = {
       const { replace } = getPlatform(run.parameters);
       return {
         cause: `After ${fault.text}, the worker missed its health checks, and was ${replace.participle} ${timeLink(restart)}. A ${replace.noun} fails the jobs that the worker has.`,
+        explanation: `${PINGS} A frozen worker can’t answer, so it was ${replace.participle}. That fails any job that it still has.`,
         fault,
         advice: 'That is what a liveness probe is for. Let the clients retry, and find out why the worker hung.',
       };
@@ -175,6 +181,7 @@ export const hungWorker: DistributionFailure = {
     if (harmId === 'failures' || harmId === 'restarts') return undefined;
     return {
       cause: `After ${fault.text}, the health checks took the worker out of rotation, but nothing replaced it. It keeps its jobs, and the other workers get all new ones.`,
+      explanation: `A frozen worker can’t answer pings, so the load balancer stopped using it. But nothing replaced it, or took over its jobs.${harmId === 'takenOut' ? '' : ` ${explainCongestion(harmId)}`}`,
       fault,
       fixes: [{ id: 'liveness-probe', changes: { whenUnhealthy: 'restart' }, trades: ['failures', 'restarts'] }],
       advice: 'Replace a worker that stays unhealthy, as a liveness probe or an Auto Scaling group does.',
@@ -233,6 +240,7 @@ export const noReadyWorker: DistributionFailure = {
     ];
     return {
       cause: sentences.filter(Boolean).join(' '),
+      explanation: `The load balancer skips any worker that ${busy ? 'answers its pings late, even if it’s only busy' : 'seems unhealthy or isn’t ready'}. That left no worker at all, so it rejected new jobs.`,
       pageId: busy ? undefined : getEmptyPoolPageId(staysBroken, blip !== undefined || opened !== undefined),
       fixes: [
         busy && tolerateBusyWorker(run, busy),
@@ -255,7 +263,7 @@ function hasLastingOverload(run: DistributionEvidence): boolean {
 export const hastyBreaker: DistributionFailure = {
   id: 'hasty-breaker',
   harms: CONGESTION_HARMS,
-  detect(run) {
+  detect(run, harmId) {
     const neededMs = getLongestWorkMs(run) + 2 * run.parameters.linkMs;
     const getTimeoutMs = (entry: Entry<'breakerOpened'>) => run.getParametersAt(getEntryMs(entry)).breakerTimeoutMs;
     const first = run.first('breakerOpened', (opened) => {
@@ -267,6 +275,7 @@ export const hastyBreaker: DistributionFailure = {
     if (first === undefined) return undefined;
     return {
       cause: `A job takes up to ${formatMs(neededMs)} with the round trip, but the circuit breaker counts it as failed after ${formatExactMs(getTimeoutMs(first))}. So the breaker of a healthy worker opened ${timeLink(first)}.`,
+      explanation: `The load balancer stops using a worker that answers late. But a normal job can take that long, so it shut out a worker that was working. ${explainCongestion(harmId)}`,
       fixes: [{ id: 'longer-breaker-timeout', changes: { breakerTimeoutMs: roundUp(HEADROOM * neededMs) } }],
     };
   },
@@ -275,7 +284,7 @@ export const hastyBreaker: DistributionFailure = {
 export const probeCascade: DistributionFailure = {
   id: 'probe-cascade',
   harms: [...CONGESTION_HARMS, 'takenOut'],
-  detect(run) {
+  detect(run, harmId) {
     const ejections = run.all('workerTakenOut', (ejection) => wasHealthy(run, ejection));
     const [first] = ejections;
     if (first === undefined) return undefined;
@@ -285,6 +294,7 @@ export const probeCascade: DistributionFailure = {
     const isTooFar = 2 * linkMs >= healthTimeoutMs;
     return {
       cause: `${describeLateChecks(run, first)} So a healthy worker was taken out of rotation ${ejections.length > 1 ? `${formatTimes(ejections.length)}, first ` : ''}${timeLink(first)}.`,
+      explanation: `${PINGS} A healthy one answered late${isTooFar ? '' : ' because it was busy'}, so it got no more jobs for a time.${harmId === 'takenOut' ? '' : ` ${explainCongestion(harmId)}`}`,
       fixes: [
         run.usualJobMs < USUAL_THRESHOLD * MAX_PROBE_TIMEOUT_MS && {
           id: 'tolerant-checks',
@@ -326,12 +336,16 @@ const findLongBreak = (run: DistributionEvidence) =>
     return breakerOpenMs >= HEADROOM * USUAL_BREAK_MS && !isBroken && !isOut;
   });
 
+const explainLateReturn = (harmId: string): string =>
+  `The load balancer stopped using a worker that had trouble, and still left it out after it had recovered. ${explainCongestion(harmId)}`;
+
 /** Even a usual ejection is too long if it costs more time than its fault did. */
-function detectBlip(run: DistributionEvidence) {
+function detectBlip(run: DistributionEvidence, harmId: string) {
   const blip = findBlips(run).find(({ faultMs, needlessMs }) => needlessMs > faultMs);
   if (blip === undefined || hasLastingOverload(run)) return undefined;
   return {
     cause: describeBlip(blip, run),
+    explanation: explainLateReturn(harmId),
     fixes: getBlipFixes(blip),
     expectedDelayMs: blip.faultMs + blip.needlessMs + run.longestJobMs,
   };
@@ -340,18 +354,20 @@ function detectBlip(run: DistributionEvidence) {
 export const slowReadmission: DistributionFailure = {
   id: 'slow-readmission',
   harms: CONGESTION_HARMS,
-  detect(run) {
+  detect(run, harmId) {
     const ejection = findLateReturn(run) ?? findLongBreak(run);
-    if (ejection === undefined) return detectBlip(run);
+    if (ejection === undefined) return detectBlip(run, harmId);
     const { healthyAfter, healthCheckMs, breakerOpenMs } = run.getParametersAt(getEntryMs(ejection));
     const start = `${run.capitalisedName(ejection.data.worker)} was taken out of rotation ${timeLink(ejection)}, and stayed out after it had recovered.`;
     if (ejection.kind === 'breakerOpened')
       return {
         cause: `${start} Its circuit breaker stays open for ${formatExactMs(breakerOpenMs)}.`,
+        explanation: explainLateReturn(harmId),
         fixes: [{ id: 'shorter-break', changes: { breakerOpenMs: USUAL_BREAK_MS } }],
       };
     return {
       cause: `${start} It has to pass ${formatCounted(healthyAfter, 'health check')} in a row, with one every ${formatExactMs(healthCheckMs)}.`,
+      explanation: explainLateReturn(harmId),
       fixes: [{ id: 'lower-healthy-threshold', changes: { healthyAfter: USUAL_HEALTHY_AFTER } }],
     };
   },

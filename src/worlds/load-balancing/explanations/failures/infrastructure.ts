@@ -5,6 +5,7 @@ import { blocks, SILENCING_FAULTS } from '#engine/failures/faults.ts';
 import { RESULTS } from '../../model/protocol/addresses.ts';
 import { isFromProcessCrash } from '../../model/protocol/facts.ts';
 import { getService } from '../../model/services.ts';
+import { explainCongestion } from './explain.ts';
 import { findPeak, getUtilisation } from './load.ts';
 import { findBalancerFaults, findTotalOutage, isDuring } from './outages.ts';
 import { procedures } from './procedures.ts';
@@ -18,7 +19,7 @@ export const balancerUnreachable: DistributionFailure = {
   id: 'balancer-unreachable',
   harms: ['lost', ...CONGESTION_HARMS],
   isGeneral: true,
-  detect(run) {
+  detect(run, harmId) {
     const [fault] = findBalancerFaults(run);
     const peak = findPeak(run);
     if (fault === undefined || peak === undefined) return undefined;
@@ -27,11 +28,13 @@ export const balancerUnreachable: DistributionFailure = {
       maxAttempts === 1 || clientTimeoutMs === 0
         ? 'Clients don’t retry a request that gets no answer.'
         : `Clients make up to ${maxAttempts} attempts, with a timeout of ${formatExactMs(clientTimeoutMs)}.`;
+    const state = fault.command.do === 'crash' ? 'down' : fault.command.do === 'pause' ? 'frozen' : 'cut off';
     const zones = getService(run.parameters)
       ? ''
       : 'Run load balancers in more than one zone; this model has only one. ';
     return {
       cause: `${capitalize(fault.text)} kept new jobs from the workers for ${formatMs(fault.durationMs)}${fault.hasEnded ? '' : NOT_ENDED}. ${retries}`,
+      explanation: `Every job has to pass through the one load balancer. While it was ${state}, no new job reached a worker. ${harmId === 'lost' ? 'Nothing kept a copy of those jobs.' : explainCongestion(harmId)}`,
       fault,
       advice: `${zones}Let clients retry idempotent requests, with backoff and a retry budget.`,
       expectedDelayMs: fault.durationMs * Math.max(1, getUtilisation(peak)) + run.longestJobMs,
@@ -54,6 +57,7 @@ export const noWorkers: DistributionFailure = {
         : `${count === 2 ? 'Both' : `All ${count}`} workers were unavailable at the same time.`;
     return {
       cause: `${pool} After ${fault.text}, nobody could take new jobs for ${formatMs(toMs - fromMs)}${toMs < run.endMs ? '' : NOT_ENDED}.`,
+      explanation: `The load balancer only passes jobs on, and no worker was left to do them. ${harmId === 'lost' || harmId === 'failures' ? 'Jobs that went to a missing worker came to nothing.' : explainCongestion(harmId)}`,
       fault,
       advice: formatProcedure(procedures['several-zones']),
       expectedDelayMs: toMs - fromMs + run.longestJobMs,
@@ -77,6 +81,8 @@ export const ackBeforeStore: DistributionFailure = {
     if (fault === undefined || !unstored.some(({ data }) => told.has(data.itemId))) return undefined;
     return {
       cause: `After ${fault.text}, results didn’t reach the album. A worker doesn’t wait for the album, so clients were still told that their jobs were done.`,
+      explanation:
+        'A worker reports a job as done without waiting for the album to save the result. The album was out of reach, so those results vanished, and nobody noticed.',
       fault,
       advice: 'Answer the client only after the storage has confirmed the write, and return an error if it doesn’t.',
     };

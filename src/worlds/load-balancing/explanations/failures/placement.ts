@@ -10,6 +10,7 @@ import { createAddress } from '#engine/simulation/kernel/addresses.ts';
 import { hasConnections } from '../../model/parameters.ts';
 import { getCopyId } from '../../model/protocol/index.ts';
 import { describePending } from '../why/pods.ts';
+import { explainCongestion } from './explain.ts';
 import { procedures } from './procedures.ts';
 import {
   CONGESTION_HARMS,
@@ -41,10 +42,17 @@ export const pendingPod: DistributionFailure = {
     const { nodeScoring, workers } = run.getParametersAt(getEntryMs(pending));
     const cause = describePending(pending, nodeCpus);
     if (pending.data.cpus > nodeCpus)
-      return { cause, advice: 'Lower its request, or add a pool of larger nodes. More nodes of this size don’t help.' };
+      return {
+        cause,
+        explanation:
+          'A job has to fit on a single worker. This one asks for more CPU than any worker has, so it could only wait.',
+        advice: 'Lower its request, or add a pool of larger nodes. More nodes of this size don’t help.',
+      };
     const isSpread = nodeScoring === 'leastAllocated';
     return {
       cause: isSpread ? `${cause} The scheduler spreads the small pods over all nodes.` : cause,
+      explanation:
+        'A job has to fit on a single worker. There was enough free CPU in total, but it was split among the workers, so the job had to wait.',
       fixes: [
         isSpread && { id: 'pack-nodes', changes: { nodeScoring: 'mostAllocated' } },
         !isSpread && { id: 'more-workers', changes: { workers: workers + 1 } },
@@ -77,7 +85,7 @@ function findUnconnected(run: DistributionEvidence) {
 export const stickyConnections: DistributionFailure = {
   id: 'sticky-connections',
   harms: CONGESTION_HARMS,
-  detect(run) {
+  detect(run, harmId) {
     const parameters = run.getParametersAt(run.endMs);
     const idle = hasConnections(parameters) ? findUnconnected(run) : [];
     if (idle.length === 0) return undefined;
@@ -98,6 +106,7 @@ export const stickyConnections: DistributionFailure = {
     const canSpread = connections > workers - idle.length;
     return {
       cause: `The clients keep ${formatCounted(connections, 'connection')} open, with ${age}, and each stays with its worker. ${capitalize(formatProcesses(idle, run.name))} had none, and got no jobs while others had a queue.`,
+      explanation: `A client keeps its connection open, and all its jobs go to the worker at the other end. A worker without a connection sat idle while others were busy. ${explainCongestion(harmId)}`,
       fixes: canSpread ? fixes : fixes.toReversed(),
     };
   },

@@ -103,6 +103,9 @@ function describeRoutingRace(race: RoutingRace, delay: string): string {
   return `The load balancer ${delay}, and ${describeHook(race)}. So it sent ${formatCounted(count, 'job')} to a worker that no longer accepted any, ${count > 1 ? 'first ' : ''}${timeLink(first)}.`;
 }
 
+const explainRace = (reason: string): string =>
+  `A worker that was shutting down had stopped taking jobs, but the load balancer ${reason}. So it still sent jobs there, and they failed.`;
+
 export const deregistrationRace: DistributionFailure = {
   id: 'deregistration-race',
   harms: ['stopErrors', 'failures'],
@@ -111,6 +114,7 @@ export const deregistrationRace: DistributionFailure = {
     if (race === undefined) return undefined;
     return {
       cause: describeRoutingRace(race, `learns of a stop ${formatExactMs(race.routingDelayMs)} late`),
+      explanation: explainRace('only hears of that after a delay'),
       fixes: [{ id: 'prestop-wait', changes: race.changes }],
     };
   },
@@ -125,6 +129,7 @@ export const staleDns: DistributionFailure = {
     if (race === undefined) return undefined;
     return {
       cause: describeRoutingRace(race, `caches an address for the DNS TTL of ${formatExactMs(race.routingDelayMs)}`),
+      explanation: explainRace('remembers a worker’s address for a while'),
       fixes: [{ id: 'outlast-ttl', changes: race.changes }],
     };
   },
@@ -155,6 +160,8 @@ export const scaleInKillsBusy: DistributionFailure = {
     const { signal, heldCount, heldWorkMs, parameters } = busy;
     return {
       cause: `The autoscaler removed ${run.name(signal.address)} ${timeLink(signal)}, because it goes by the load alone. The worker got ${formatExactMs(parameters.gracePeriodMs)} to stop, but its ${heldCount === 1 ? 'job takes' : 'jobs take'} ${formatMs(heldWorkMs)}.`,
+      explanation:
+        'Spare workers are removed automatically, without a look at which of them are busy. One was shut down before it could finish, so its work failed.',
       fixes: [{ id: 'scale-in-protection', changes: { scaleInProtection: true } }],
       advice: formatProcedure(procedures['durable-queue']),
     };
@@ -188,6 +195,7 @@ export const killedMidRequest: DistributionFailure = {
     ];
     return {
       cause: sentences.filter(Boolean).join(' '),
+      explanation: `A worker that is being shut down gets only a limited time, and is then killed. ${heldCount > 0 ? 'This one hadn’t finished by then, so its remaining work failed' : 'The load balancer was still sending jobs there, so they failed'}.`,
       fixes: [
         hasLongQueue &&
           !isTooLong(oneJobGraceMs) && {

@@ -7,8 +7,10 @@ export const ROLL_BACK_ADVICE =
 export const procedures = {
   backpressure: {
     name: 'Bound the queue, and make senders wait (backpressure)',
+    phrase: 'Make new jobs wait while too many are unfinished',
+    term: 'backpressure',
     steps: 'Use it for senders that can slow down, such as a bulk import. If they can’t, reject the excess instead.',
-    price: 'It adds no capacity. The wait moves to the senders, whose own buffers need a limit too.',
+    price: 'Jobs still wait, only somewhere else. It adds no capacity, and the senders’ own buffers need a limit too.',
     recipe: 'load-shedding/backpressure',
     shows: ['Writer.WriteAsync'],
   },
@@ -21,9 +23,11 @@ export const procedures = {
   },
   'work-stealing': {
     name: 'Let idle workers take waiting jobs from busy ones (work stealing)',
+    phrase: 'Let an idle worker take waiting jobs from a busy one',
+    term: 'work stealing',
     steps:
       'It suits thread pools and workers that can reach each other’s queues. Behind an HTTP load balancer, use one of the other fixes.',
-    price: 'Each steal costs messages, and a job that has started doesn’t move.',
+    price: 'Moving a job takes extra messages, and a job that has started can’t move.',
   },
   'idempotency-key': {
     name: 'Make the request idempotent, or don’t retry it',

@@ -10,6 +10,7 @@ import type { Params } from '../../model/parameters.ts';
 import { usesAutoscaler } from '../../model/protocol/autoscaler.ts';
 import { getCopyId, getPolicy } from '../../model/protocol/index.ts';
 import type { Entry } from '../../model/types.ts';
+import { explainCongestion } from './explain.ts';
 import { addWorkers, getClientTimeoutMs, LEAST_OUTSTANDING, overlooksWorkers, SHARED_QUEUE } from './fixes.ts';
 import {
   compareLoad,
@@ -91,9 +92,10 @@ export const unevenLoad: DistributionFailure = {
     const overtaken = canPolicyMisplaceJobs(peak.parameters, run) ? findOvertakenVictims(run) : undefined;
     const blocking = findBlockingJob(peak, harmId, run);
 
-    if (overtaken === undefined) return blocking && reportBlockingJob(blocking, peak, run);
+    if (overtaken === undefined) return blocking && reportBlockingJob(blocking, peak, harmId, run);
     return {
       cause: describeOvertaking(overtaken, peak.parameters, run),
+      explanation: `${hasMixedJobSizes(run) ? 'Some jobs take much longer than others, and the load balancer can’t tell which' : 'The load balancer picks a worker at random'}. Jobs got stuck at a busy worker while later ones went ahead elsewhere. ${explainCongestion(harmId)}`,
       fixes: [overlooksWorkers(peak.parameters) && LEAST_OUTSTANDING, getSharedQueueFix(peak)],
       // In a spike, slow jobs may take every worker, and then no policy helps.
       advice: blocking?.spike === undefined ? undefined : SLOW_REQUESTS_ADVICE,
@@ -126,6 +128,7 @@ const SLOW_REQUESTS_ADVICE =
 function reportBlockingJob(
   { start, workMs, spike }: BlockingJob,
   peak: Phase,
+  harmId: string,
   run: DistributionEvidence,
 ): DistributionDetection {
   const spikeMs = spike === undefined ? 0 : spike.toMs - spike.fromMs;
@@ -133,6 +136,7 @@ function reportBlockingJob(
     cause:
       `Job ${start.data.itemId} began ${timeLink(start)}, and needs ${formatMs(workMs)}, where a usual job takes ${formatMs(run.usualJobMs)}. ` +
       `Later jobs waited behind it. ${compareLoad(peak)}.`,
+    explanation: `A few jobs take far longer than the rest. A worker does one job at a time, so later jobs were stuck behind them. ${explainCongestion(harmId)}`,
     advice: SLOW_REQUESTS_ADVICE,
     expectedDelayMs: workMs + spikeMs,
   };
@@ -217,6 +221,7 @@ export const burst: DistributionFailure = {
     if (largest === undefined || !burstExplainsHarm(largest, harmId)) return undefined;
     return {
       cause: describeBurst(largest, run),
+      explanation: `There are enough workers on average, but many jobs arrived in a short time, and a worker does only one at a time. ${explainCongestion(harmId)}`,
       advice:
         'On average there are enough workers. Spread the senders’ start times with jitter, make them wait for room (backpressure), or put the work in a queue.',
       expectedDelayMs: largest.drainMs,
@@ -249,7 +254,7 @@ export const queueing: DistributionFailure = {
   id: 'queueing',
   harms: CONGESTION_HARMS,
   isGeneral: true,
-  detect(run) {
+  detect(run, harmId) {
     const peak = findPeak(run);
     if (peak === undefined || isDisturbed(run)) return undefined;
     // Unlike `getUtilisation`, this counts the workers that there are, and not the autoscaler's maximum.
@@ -263,6 +268,7 @@ export const queueing: DistributionFailure = {
     const cause = `${compareLoad(peak)}. At ${formatShare(utilisation)} utilisation, some jobs find their worker busy.`;
     return {
       cause: longerTimeout ? `${cause} ${describeTightTimeout(peak.parameters, run)}` : cause,
+      explanation: `There are enough workers on average, but they’re busy much of the time, so a new job doesn’t always find one free. ${explainCongestion(harmId)}`,
       fixes: [addWorkers(run), longerTimeout],
       advice: hasFailedRequests
         ? undefined

@@ -7,6 +7,7 @@ import { timeLink } from '#engine/narration/wording.ts';
 import { getPlatform } from '../../model/services.ts';
 import { findColdStarts } from '../coldStarts.ts';
 import { WAIT_END_KINDS } from '../harms.ts';
+import { explainCongestion } from './explain.ts';
 import { addWorkers } from './fixes.ts';
 import { getPeakLoad, getTravelMs } from './load.ts';
 import { CONGESTION_HARMS, type DistributionEvidence, type DistributionFailure } from './types.ts';
@@ -56,6 +57,7 @@ export const coldStart: DistributionFailure = {
         : `The autoscaler looks for waiting jobs only every ${formatExactMs(scaleEveryMs)}.`;
     return {
       cause: `The minimum is 0 workers, so none was running ${timeLink(blamed.scaleOut)}. ${delay}`,
+      explanation: `To save money, no worker runs while there is nothing to do. When jobs arrived, a worker first had to be started. ${explainCongestion(harmId)}`,
       fixes: [
         { id: 'minimum-instance', changes: { minWorkers: 1, workers: Math.max(1, run.parameters.workers) } },
         // One warm worker is not enough for a burst.
@@ -99,6 +101,7 @@ export const slowStartKilled: DistributionFailure = {
     const { participle } = getPlatform(run.parameters).replace;
     return {
       cause: `A worker takes ${formatExactMs(workerStartMs)} to start, but the checks gave up after ${formatMs(allowedMs)}. So ${run.name(kill.data.worker)} was ${participle} ${timeLink(kill)}, and had to start again.`,
+      explanation: `A worker can’t answer pings while it’s still starting. It was taken for dead before it was ready, and had to start all over again.${isAboutKills ? '' : ` ${explainCongestion(harmId)}`}`,
       fixes: [{ id: 'health-grace', changes: { healthGraceMs: Math.min(timeoutFor(workerStartMs), HOUR_MS) } }],
       overAtMs: maxOf(starts.map(({ toMs }) => toMs)),
     };

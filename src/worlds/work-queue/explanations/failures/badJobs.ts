@@ -11,6 +11,7 @@ import { acksBeforeWork, TIMED_OUT_REASON } from '../../model/protocol/worker.ts
 import { findDeadLetterExit } from '../deadLetters.ts';
 import { blocksGroupForLong } from '../harms.ts';
 import { crashesWorkers, describeCrashLoop, getCrashLoops } from './crashLoops.ts';
+import { explainExtraTry } from './explain.ts';
 import { formatLimit, formatTimes, getFailedAttempts, getPoisonIds, getTransientRate } from './failedAttempts.ts';
 import {
   findMax,
@@ -35,6 +36,8 @@ const JOB_TIMEOUT_FACTOR = 5;
 /** A limit above this many attempts sets no poison message aside in time. */
 const MAX_POISON_ATTEMPTS = 20;
 
+const POISON = 'A job that triggers a bug fails on every try (a “poison message”).';
+
 export const wholeBatchRetry: WorkQueueFailure = {
   id: 'whole-batch-retry',
   harms: ['duplicates', 'deadLettered', 'open', 'wastedWorkMs', 'timeInSystemP95Ms', 'retries', 'recognised'],
@@ -48,6 +51,7 @@ export const wholeBatchRetry: WorkQueueFailure = {
     const done = doneIds.length > 0 ? ` The worker had already done ${formatJobs(doneIds)}.` : '';
     return {
       cause: `One failure fails the whole batch of up to ${run.setting('fetchCount', batch.id)} jobs. When job ${itemId} failed, ${others} went back to the queue.${done}`,
+      explanation: `A worker takes jobs in batches, and one failure sends the whole batch back to the queue, even jobs that were fine. ${explainExtraTry(harmId)}`,
       fixes: [{ id: 'partial-batch-response', changes: { batchFailure: 'perJob' } }],
     };
   },
@@ -70,6 +74,8 @@ export const hungJob: WorkQueueFailure = {
       jobTimeoutMs === 0 ? 'there is no job timeout' : `the job timeout is ${formatExactMs(jobTimeoutMs)}`;
     return {
       cause: `Job ${attempt.jobId} blocked ${run.name(attempt.address)} for ${formatMs(blockedMs)}. A usual job takes ${formatMs(usualMs)}, and ${timeout}.`,
+      explanation:
+        'A worker was stuck on one job for far longer than usual. It does one job at a time, so it finished nothing meanwhile, and jobs had to wait.',
       fixes: [{ id: 'job-timeout', changes: { jobTimeoutMs: roundUp(JOB_TIMEOUT_FACTOR * usualMs) } }],
     };
   },
@@ -105,6 +111,7 @@ export const jobTimeoutTooShort: WorkQueueFailure = {
     const jobTimeoutMs = timeoutFor(neededMs);
     return {
       cause: `Job ${longest.jobId} needs ${formatMs(neededMs)}, but the job timeout stops each attempt after ${formatExactMs(parameters.jobTimeoutMs)}. It stopped ${formatCounted(stopped.length, 'attempt')} in all.`,
+      explanation: `A worker stops any job that runs past a time limit, even one that simply needs longer. ${explainExtraTry(harmId)}`,
       fixes: [{ id: 'longer-job-timeout', changes: { jobTimeoutMs, ...keepHidden(parameters, jobTimeoutMs) } }],
     };
   },
@@ -164,6 +171,7 @@ function detectFailingPoison(run: WorkQueueEvidence, harmId: string): WorkQueueD
   };
   return {
     cause: sentences.filter(Boolean).join(' '),
+    explanation: `${POISON} Retrying can’t help, ${harmId === 'lost' ? 'and in the end the job was thrown away' : `so each new try only took up a worker, and ${fifoGroups > 0 ? 'the jobs behind it had to wait' : 'left the job unfinished'}`}.`,
     fixes: [{ id: 'dead-letter-queue', changes, trades: ['deadLettered'] }],
   };
 }
@@ -190,6 +198,7 @@ function detectCrashingPoison(run: WorkQueueEvidence, harmId: string): WorkQueue
     : 'So limit the deliveries, and move the job to a dead-letter queue.';
   return {
     cause: `${describeCrashLoop(loop, run)} ${limit}`,
+    explanation: `One job seems to crash the worker that takes it. A dead worker can’t report that, so the queue handed the job out again. ${explainExtraTry(harmId)}`,
     fault,
     fixes: [!hasUsualLimit && { id: 'dead-letter-queue', changes, trades: ['deadLettered'] }],
     advice: `A new worker would crash on it too. ${remedy} Each delivery until then costs a worker, so workers must restart automatically.`,
@@ -246,6 +255,7 @@ export const deadLetteredPoison: WorkQueueFailure = {
       cause: loop
         ? `${describeCrashLoop(loop, run)} The delivery limit is ${parameters.maxReceiveCount}.`
         : `${describePoison([...ids], run)}${limit ? ` The limit is ${limit}.` : ''}`,
+      explanation: `${POISON} Retrying can’t help, so once its tries were used up, the queue set it aside for somebody to look at.`,
       advice: `That is what the dead-letter queue is for. ${adviseOnDeadLetters([...ids], run)}`,
       expectedDelayMs: maxOf(poison.map((letter) => getEntryMs(letter) - firstMs(letter.data.itemId))),
     };

@@ -197,6 +197,8 @@ export const prefetchHoarding: WorkQueueFailure = {
       return undefined;
     return {
       cause: `A worker fetches up to ${fetchCount} jobs at a time. Job ${delivery.jobId} waited ${formatMs(waitMs)} in the buffer of ${run.name(delivery.worker)}, while other workers had nothing to do.`,
+      explanation:
+        'A worker takes several jobs at a time, but does them one by one. Nobody else can take the jobs that it holds, so they waited although another worker was free.',
       fixes: [{ id: 'smaller-batch', changes: { fetchCount: 1 } }],
       expectedDelayMs: waitMs + getHoldMs(run),
     };
@@ -223,6 +225,7 @@ export const fifoBottleneck: WorkQueueFailure = {
       : `So only ${fifoGroups} of the ${workers} workers can work off a burst.`;
     return {
       cause: `The FIFO queue has ${formatCounted(fifoGroups, 'group')}, and only one job of a group is in flight at a time. ${effect}`,
+      explanation: `To keep jobs in order, the queue hands out only one job of each group at a time. With just ${formatCounted(fifoGroups, 'group')}, too few jobs could run side by side, so the rest had to wait.`,
       fixes: [{ id: 'more-groups', changes: { fifoGroups: HEADROOM * needed, workers: Math.max(workers, needed) } }],
       expectedDelayMs: waitMs + getHoldMs(run),
     };
@@ -239,6 +242,8 @@ export const burst: WorkQueueFailure = {
     const { count, totalMs, drain } = found;
     return ifOldestFits(run, harmId, {
       cause: `${formatCounted(count, 'job')} arrived ${totalMs > 0 ? `within ${formatMs(totalMs)}` : 'at the same time'}. ${describeDrain(drain, { job: 'job', worker: 'worker' })}`,
+      explanation:
+        'Many jobs arrived in a short time. A worker does one job at a time, so most of them had to wait in the queue for their turn.',
       advice: `A queue is meant to absorb that. ${formatProcedure(procedures['bulk-queue'])}`,
       expectedDelayMs: drain.durationMs,
     });
@@ -254,6 +259,7 @@ export const backlog: WorkQueueFailure = {
     return (
       overload && {
         cause: overload.sentence,
+        explanation: `Jobs arrived faster than ${formatCounted(overload.parameters.workers, 'worker')} could finish them. The extra jobs piled up in the queue, so new ones waited longer and longer.`,
         fixes: [addWorkers(run, getPeakLoad(run))],
         adviceWithFixes:
           run.parameters.queueCapacity === 0
@@ -291,6 +297,8 @@ export const slowPolling: WorkQueueFailure = {
     const intervalMs = run.getParametersAt(getEntryMs(waiting)).pollIntervalMs || pollIntervalMs;
     return {
       cause: `A worker that finds the queue empty waits ${formatExactMs(intervalMs)} before it asks again. So job ${waiting.data.itemId} waited although a worker was idle.`,
+      explanation:
+        'A worker that finds the queue empty takes a break before it asks again. A job that arrived during that break had to wait, although the worker was free.',
       fixes: [{ id: 'long-polling', changes: { longPollMs: MAX_LONG_POLL_MS, pollIntervalMs: 0 } }],
       expectedDelayMs: pollIntervalMs + getQueueingMs(run) + getHoldMs(run),
     };
@@ -308,6 +316,8 @@ export const queueing: WorkQueueFailure = {
     if (workers === 0 || waitMs < getLongestJobMs(run) || findOverload(run)) return undefined;
     return ifOldestFits(run, harmId, {
       cause: `On average the jobs keep ${round1(load)} of ${formatCounted(workers, 'worker')} busy. But the work comes unevenly, so a job can wait about ${formatMs(waitMs)} for a free one.`,
+      explanation:
+        'There are enough workers on average, but the work comes unevenly. Whenever no worker was free, new jobs had to wait in the queue.',
       fixes: [addWorkers(run, getPeakLoad(run))],
       advice: 'The workers catch up after each peak. If that wait matters, run enough of them for the peaks.',
       expectedDelayMs: waitMs + getHoldMs(run),
@@ -326,6 +336,8 @@ export const largeJobs: WorkQueueFailure = {
     if (!isUneven || longestMs < HEADROOM * usualMs || run.findFault('slow')) return undefined;
     return {
       cause: `The jobs differ in size. A usual one takes ${formatMs(run.usualJobMs)}, and the largest ${formatMs(longestMs)}.`,
+      explanation:
+        'Some jobs are much larger than the rest. They take a long time even if a worker starts on them immediately.',
       advice: 'No setting of the queue makes a job faster. Split the large jobs, or give them a queue of their own.',
       expectedDelayMs: getHoldMs(run),
     };

@@ -9,6 +9,7 @@ import { isFair } from '../../model/parameters.ts';
 import { formatCallRate } from '../../model/protocol/formatReason.ts';
 import { getStoreLimit } from '../../model/protocol/tokenBucket.ts';
 import { WAITS } from './capacity.ts';
+import { explainExtraTry } from './explain.ts';
 import { formatLimit, getRateLimitedAttempts } from './failedAttempts.ts';
 import { findMax, getDeliveries, getHoldMs, isVictim } from './jobs.ts';
 import { procedures } from './procedures.ts';
@@ -39,6 +40,7 @@ export const rateLimited: WorkQueueFailure = {
     };
     return {
       cause: `The photo store allows ${formatCallRate(store.perSecond)}, and the queue ${queue}. The photo store refused ${formatCounted(refused.length, 'call')}, and each refusal counts as a failed attempt.${limit ? ` A job gets ${limit}.` : ''}`,
+      explanation: `The photo store allows only so many calls a second. The workers called it faster, so it refused some calls. ${explainExtraTry(harmId)}`,
       fixes: [{ id: 'dispatch-rate', changes, trades: ['open'] }],
       advice:
         'The dispatch rate limits deliveries, not calls. Fetch one job at a time, and send each retry through the queue.',
@@ -72,6 +74,8 @@ export const dispatchRateTooLow: WorkQueueFailure = {
     const wanted = Math.min(capacityFor(arriving), dependencyRatePerSecond || Infinity);
     return {
       cause: `The queue delivers at most ${formatRate(rate)}. Jobs came faster, so one can wait about ${formatMs(waitMs)} for a token.`,
+      explanation:
+        'The queue hands out only so many jobs a second, however many workers are free. Jobs arrived faster than that, so they had to wait.',
       fixes: [wanted > rate && { id: 'higher-dispatch-rate', changes: { dispatchRatePerSecond: wanted } }],
       advice:
         'That is the cost of a rate limit, and more workers don’t help. Ask for a higher quota, or give urgent jobs a queue of their own.',
@@ -108,6 +112,8 @@ export const noisyTenant: WorkQueueFailure = {
     if (parameters.fifoGroups > 0 && capacityFor(parameters.fifoGroups) <= parameters.workers) return undefined;
     return {
       cause: `One tenant began a bulk import ${timeLink(imports[0]!)}. The queue delivers in order of arrival, so job ${victim.data.itemId} of another tenant had ${formatCounted(ahead.length, 'imported job')} ahead of it.`,
+      explanation:
+        'One customer sent a large batch of jobs. The queue hands jobs out in order of arrival, so other customers’ jobs had to wait behind that batch.',
       fixes: [
         parameters.fifoGroups === 0 && {
           id: 'fair-queue',

@@ -26,6 +26,8 @@ export const deadLetterExpiry: WorkQueueFailure = {
     const age = fifoGroups === 0 ? ' That time counts from the submission, not from the arrival there.' : '';
     return {
       cause: `The dead-letter queue threw ${formatJobs(expired.map(({ data }) => data.itemId))} away after its retention period of ${formatMs(deadLetterRetentionMs || retentionMs)}.${age}`,
+      explanation:
+        'A job that runs out of tries is set aside in the dead-letter queue, which keeps it only for a limited time. Nobody took it out in time, so it was deleted.',
       fixes: [{ id: 'longer-retention', changes: { deadLetterRetentionMs: MAX_RETENTION_MS } }],
     };
   },
@@ -48,6 +50,8 @@ export const retentionExpiry: WorkQueueFailure = {
     const reason = hasNoWorkers ? ' No worker was running.' : overload ? ` ${overload.sentence}` : '';
     return {
       cause: `${capitalize(formatJobs(expired.map(({ data }) => data.itemId)))} stayed in the queue for longer than its retention period of ${formatExactMs(retentionMs)}.${reason}`,
+      explanation:
+        'The queue keeps a job only for a limited time. Some jobs were still unfinished when that time was up, so the queue deleted them.',
       fixes: [
         { id: 'longer-retention', changes: { retentionMs: MAX_RETENTION_MS }, trades: ['open'] },
         overload && addWorkers(run, overload.load),
@@ -90,6 +94,7 @@ export const ackBeforeWork: WorkQueueFailure = {
     );
     return {
       cause: `The workers delete a job before they start on it (at-most-once). ${event}, and nothing brought it back.`,
+      explanation: `A worker deletes a job from the queue before it starts the work. So when ${end?.kind === 'workFailed' ? 'the work failed' : 'a worker didn’t get to finish'}, no copy of the job was left to try again.`,
       fixes: [
         { id: 'ack-after-work', changes, trades: ['deadLettered', 'open'] },
         stop && waitForJobs(run, stop.parameters),
@@ -115,6 +120,7 @@ export const tooFewDeliveries: WorkQueueFailure = {
     const event = delivery.outcome === 'expired' ? 'its visibility timeout ran out' : 'its worker released it';
     return {
       cause: `No attempt at job ${itemId} failed, but ${event}. That counts as a delivery too, and the limit is ${formatCounted(receives, 'delivery', 'deliveries')}.`,
+      explanation: `The queue counts a try whenever it hands a job out, even if the job only comes back unfinished. A job gets just ${formatCounted(receives, 'try', 'tries')}, so one was set aside although it had never failed.`,
       fixes: [
         { id: 'more-attempts', changes: { maxReceiveCount: USUAL_DELIVERIES, idempotent: true }, trades: ['open'] },
       ],
@@ -131,6 +137,8 @@ export const queueDataLost: WorkQueueFailure = {
     return (
       fault && {
         cause: `${capitalize(fault.text)} held the only copy of its jobs.`,
+        explanation:
+          'Each waiting job is stored on a single disk, with no copy anywhere else. When that disk was wiped, its jobs were gone for good.',
         fault,
         advice: REPLICATE_JOBS,
       }

@@ -12,6 +12,7 @@ import { BROKER } from '../../../common/model/addresses.ts';
 import type { Entry } from '../../model/types.ts';
 import { hasLoggedWait, isAssumedCrash } from '../importedLog.ts';
 import { addWorkers, getPeakLoad, ifOldestFits, WAITS } from './capacity.ts';
+import { explainOutage } from './explain.ts';
 import {
   describeOutage,
   findOutage,
@@ -104,6 +105,7 @@ export const noWorkers: WorkQueueFailure = {
   detect: (run, harmId) => detectEmptyPool(run, harmId) ?? detectAllWorkersDown(run),
 };
 
+const NO_WORKERS = 'No worker was left to take jobs. The queue kept them safe, but they could only wait there.';
 const NO_WORKERS_ADVICE = `The queue keeps the jobs until a worker is back. ${procedures['restart-workers'].name}.`;
 
 function detectEmptyPool(run: WorkQueueEvidence, harmId: string): WorkQueueDetection | undefined {
@@ -116,6 +118,7 @@ function detectEmptyPool(run: WorkQueueEvidence, harmId: string): WorkQueueDetec
   const when = scaleIn ? timeLink(scaleIn) : 'at the start';
   return ifOldestFits(run, harmId, {
     cause: `The number of workers was 0 ${when}, and stayed so for ${formatMs(durationMs)}.`,
+    explanation: NO_WORKERS,
     advice: NO_WORKERS_ADVICE,
     expectedDelayMs: durationMs + getHoldMs(run),
   });
@@ -131,6 +134,7 @@ function detectAllWorkersDown(run: WorkQueueEvidence): WorkQueueDetection | unde
   const nobodyCould = workerCount === 1 ? 'the only worker could not' : `none of the ${workerCount} workers could`;
   return {
     cause: `After ${fault.text}, ${nobodyCould} take a job.`,
+    explanation: NO_WORKERS,
     fault,
     advice: workerCount === 1 ? `${NO_WORKERS_ADVICE} ${procedures['restart-workers'].steps}` : NO_WORKERS_ADVICE,
     expectedDelayMs: fault.durationMs + getHoldMs(run),
@@ -161,6 +165,7 @@ export const noSpareWorkers: WorkQueueFailure = {
     const { fault, workerCount, missingCount } = outage;
     return {
       cause: `${capitalize(fault.text)} left ${workerCount - missingCount} of ${workerCount} workers, and the jobs keep ${round1(load)} busy.`,
+      explanation: `Only ${workerCount - missingCount} of the ${workerCount} workers could still take jobs, which was too few to keep up. The extra jobs piled up in the queue, and had to wait.`,
       fault,
       fixes: [addWorkers(run, load, missingCount)],
       expectedDelayMs: getRecoveryMs(run, fault),
@@ -194,6 +199,7 @@ export const stalledWorker: WorkQueueFailure = {
     const longestMs = maxOf(jobs.map(({ heldMs }) => heldMs));
     return {
       cause: `${capitalize(fault.text)} held up ${formatJobs(jobs.map(({ jobId }) => jobId))}. The worker kept a job for up to ${formatMs(longestMs)}.`,
+      explanation: `The queue can’t tell a ${fault.command.do === 'pause' ? 'frozen' : 'slow'} worker from one that is busy with a long job. So jobs stayed with that worker, and were held up there.`,
       fault,
       advice: 'The queue can’t tell a slow worker from a long job. Find out what holds the worker up, or replace it.',
       expectedDelayMs: longestMs + getHoldMs(run),
@@ -221,11 +227,12 @@ export const brokerOutage: WorkQueueFailure = {
   id: 'broker-outage',
   harms: [...WAITS, 'retries'],
   isGeneral: true,
-  detect(run) {
+  detect(run, harmId) {
     const fault = run.findFault(['crash', 'pause', 'partition'], { target: BROKER });
     if (fault === undefined) return undefined;
     return {
       cause: describeBrokerOutage(fault, findLostPoll(fault, run)),
+      explanation: `Workers get every job from the queue, and report back to it. They couldn’t do either while the queue was out of reach, so jobs ${harmId === 'retries' ? 'were handed out again' : 'had to wait'}.`,
       fault,
       advice:
         'The queue keeps its jobs on disk, so they are only late. To shorten such an outage, replicate the queue.',
@@ -290,6 +297,7 @@ function reportOutage(outage: Outage, run: WorkQueueEvidence): WorkQueueDetectio
     cause: outage.logged
       ? describeOutage(outage)
       : `${capitalize(outage.text)} ${formatOutageLength(outage)}, and made ${formatCounted(outage.failed.length, 'attempt')} fail.`,
+    explanation: `${explainOutage(outage)} Those jobs had to wait for another try.`,
     fault: outage.fault,
     advice: outage.hasEnded ? RETRY_ADVICE : 'No setting of the queue helps until the outage ends.',
     expectedDelayMs: Math.max(outage.durationMs + getHoldMs(run), getRetryDelayMs(outage.failed, run)),
@@ -303,6 +311,8 @@ function detectTransientFailures(run: WorkQueueEvidence, harmId: string): WorkQu
   const failureCount = failures.filter(({ jobId }) => jobId === mostRetried.jobId).length;
   return ifOldestFits(run, harmId, {
     cause: `${formatShare(getTransientRate(run))} of the attempts fail, and are retried. Job ${mostRetried.jobId} failed ${formatTimes(failureCount)}.`,
+    explanation:
+      'Some tries fail by chance, and the job is then tried again. Each extra try takes time, so those jobs stayed unfinished for longer.',
     advice: RETRY_ADVICE,
     expectedDelayMs: getRetryDelayMs(failures, run),
   });

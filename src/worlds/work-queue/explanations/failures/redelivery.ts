@@ -9,6 +9,7 @@ import type { Params } from '../../model/parameters.ts';
 import { STORE_NO_ANSWER_REASON } from '../../model/protocol/worker.ts';
 import type { Entry } from '../../model/types.ts';
 import { WAITS } from './capacity.ts';
+import { explainVisibility, formatSilence } from './explain.ts';
 import { getFailedAttempts } from './failedAttempts.ts';
 import {
   type Delivery,
@@ -119,14 +120,25 @@ export const redelivery: WorkQueueFailure = {
     const isHarmless = run.metric('duplicates') === 0;
 
     const cause = describeRepeat(repeat, run);
-    if (isHarmless) return { cause, fault, advice: 'The results are idempotent, so only the work was repeated.' };
+    const explanation = explainRepeat(repeat);
+    if (isHarmless)
+      return { cause, explanation, fault, advice: 'The results are idempotent, so only the work was repeated.' };
     return {
       cause: `${cause} The results are not idempotent.`,
+      explanation,
       fault,
       fixes: [{ id: 'idempotent', changes: { idempotent: true } }, findLongerTimeoutFix(run)],
     };
   },
 };
+
+function explainRepeat({ kind, fault }: Repeat): string {
+  if (kind === 'networkCopy')
+    return 'A network can deliver the same message twice. That happened to a job’s result, so the album got it twice.';
+  if (kind === 'unansweredWrite')
+    return 'A worker sent a result to the album, but heard nothing back in time. It couldn’t know that the result gets saved anyway, so the job was tried again, and done twice.';
+  return `The queue hands a job out again unless it hears in time that the job is done. ${formatSilence(fault)}, so no such news came in time, and the job was done twice.`;
+}
 
 function describeRepeat(repeat: Repeat, run: WorkQueueEvidence): string {
   switch (repeat.kind) {
@@ -203,6 +215,8 @@ function reportLossyNetwork(job: StrandedJob): WorkQueueDetection {
   const { messageLossProbability, visibilityTimeoutMs } = job.parameters;
   return {
     cause: `${formatShare(messageLossProbability)} of the messages get lost. After each loss, a worker waits for its timeout, or a job for the visibility timeout of ${formatExactMs(visibilityTimeoutMs)}. So the workers finish fewer jobs.`,
+    explanation:
+      'The network lost some messages, and the only way to notice that is to wait in vain for an answer. Workers and jobs lost time in such waits, so jobs were held up.',
     fixes: [findShorterTimeoutFix(job)],
     advice: `Timeouts recover from a lost message, but each one costs time. Repair the network.${describeShorterTimeout(job)}`,
   };
@@ -216,6 +230,7 @@ function reportStrandedJob(job: StrandedJob, run: WorkQueueEvidence): WorkQueueD
   const restart = hasWorkerCrashed && !fault?.hasEnded ? ' Restart or replace the worker.' : '';
   return {
     cause: `After ${fault?.text ?? 'a lost message'}, the queue heard no more about job ${delivery.jobId} from ${run.name(delivery.worker)}. It delivers such a job again only when the visibility timeout of ${formatExactMs(visibilityTimeoutMs)} ends.`,
+    explanation: `${explainVisibility(parameters)} ${formatSilence(fault)}, so a job had to sit out that time before it could get another try.`,
     fault,
     fixes: [findShorterTimeoutFix(job)],
     advice: `That is how a queue recovers a job from a silent worker.${describeShorterTimeout(job)}${restart}`,

@@ -9,6 +9,7 @@ import { isRetryUnproven } from '#engine/simulation/log-evidence/errorGroup.ts';
 import type { Params } from '../../model/parameters.ts';
 import { waitsBetweenAttempts } from '../../model/protocol/waits.ts';
 import { describeLoggedAttempts, findLoggedJob } from '../importedLog.ts';
+import { explainExtraTry, explainOutage, formatGivenUp, formatTries } from './explain.ts';
 import {
   describeOutage,
   findOutage,
@@ -78,9 +79,15 @@ export const retryStorm: WorkQueueFailure = {
     const end =
       fatalIds.length > 0 && limit ? ` ${capitalize(formatJobs(fatalIds))} reached the limit of ${limit}.` : '';
     const backoff = (outage ? outlast : backOff)(parameters, spell.durationMs);
+    const trouble = outage ? explainOutage(outage) : 'The photo store was full, and refused calls.';
+    const outcome =
+      harmId === 'lost' || harmId === 'deadLettered'
+        ? `jobs quickly used up their ${formatTries(parameters)} and were ${formatGivenUp(harmId)}`
+        : 'they spent their time on tries that failed again, and jobs stayed unfinished';
     const count = outage?.logged ? '' : `, and ${formatCounted(failed.length, 'attempt')} failed`;
     return {
       cause: `${spell.sentence} A failed job is retried without a wait${count}.${end}`,
+      explanation: `${trouble} Workers retried without waiting, so ${outcome}.`,
       fault: outage?.fault,
       fixes: [backoff, outage && harmId === 'lost' && keepGivenUp(parameters)],
       advice: backoff ? undefined : LONG_OUTAGE_ADVICE,
@@ -91,7 +98,7 @@ export const retryStorm: WorkQueueFailure = {
 export const backoffTooShort: WorkQueueFailure = {
   id: 'backoff-too-short',
   harms: ['lost', 'deadLettered'],
-  detect(run) {
+  detect(run, harmId) {
     const outage = findOutage(run);
     const fatal = keepFatal(run, outage?.failed ?? []);
     if (outage === undefined || fatal.length === 0) return undefined;
@@ -103,6 +110,7 @@ export const backoffTooShort: WorkQueueFailure = {
     const backoff = outlast(parameters, outage.durationMs);
     return {
       cause: `${describeOutage(outage)} A job gets only ${limit}${waits}. That was not enough for ${formatJobs(getJobIds(fatal))}.`,
+      explanation: `${explainOutage(outage)} A job gets only ${formatTries(parameters)}, too few to outlast that, so jobs were ${formatGivenUp(harmId)}.`,
       fault: outage.fault,
       fixes: [backoff, keepGivenUp(parameters)],
       advice: backoff ? undefined : LONG_OUTAGE_ADVICE,
@@ -124,6 +132,7 @@ export const thunderingHerd: WorkQueueFailure = {
     if (!hasVictim(run, harmId, refused) || retryStrategy !== 'exponential' || jitter !== 'none') return undefined;
     return {
       cause: `The backoff has no jitter, so jobs that failed together in ${outage.text} came back together. The photo store serves ${formatCount(dependencyConcurrency)} at a time, and refused ${formatCounted(refused.length, 'call')} of theirs after it had recovered.`,
+      explanation: `Jobs that failed together waited equally long, so they all came back together. That was too much for the photo store, which refused some. ${explainExtraTry(harmId)}`,
       fixes: [{ id: 'jitter', changes: { jitter: 'full' } }],
     };
   },
@@ -141,6 +150,7 @@ export const throttled: WorkQueueFailure = {
     const limit = formatLimit(parameters);
     return {
       cause: `${workers} workers call a photo store that serves ${dependencyConcurrency} at a time. It refused ${formatCounted(refused.length, 'call')}, and each refusal counts as a failed attempt.${limit ? ` A job gets ${limit}.` : ''}`,
+      explanation: `The photo store serves only ${formatCounted(dependencyConcurrency, 'call')} at a time, but ${workers} workers call it, so it refused some calls. ${explainExtraTry(harmId)}`,
       fixes: [
         { id: 'limit-concurrency', changes: { workers: dependencyConcurrency }, trades: ['open'] },
         { id: 'raise-quota', changes: { dependencyConcurrency: maxOf(run.periods.map((period) => period.workers)) } },
@@ -152,7 +162,7 @@ export const throttled: WorkQueueFailure = {
 export const tooFewAttempts: WorkQueueFailure = {
   id: 'too-few-attempts',
   harms: ['lost', 'deadLettered'],
-  detect(run) {
+  detect(run, harmId) {
     const fatal = keepFatal(run, getTransientFailures(run));
     if (fatal.length === 0) return undefined;
     const parameters = run.getParametersAt(fatal[0]!.toMs);
@@ -170,6 +180,7 @@ export const tooFewAttempts: WorkQueueFailure = {
       cause: logged
         ? `${logged} The simulation gives a job only ${limit}.`
         : `${formatShare(rate)} of the attempts fail, and a job gets only ${limit}. That was not enough for ${formatJobs(getJobIds(fatal))}.`,
+      explanation: `Some tries fail by chance, and a job gets only ${formatTries(parameters)}. A job that had no luck with that was ${formatGivenUp(harmId)}, although it could still have succeeded.`,
       fixes: [more, keepGivenUp(parameters)],
     };
   },
@@ -205,6 +216,8 @@ export const backoffTooLong: WorkQueueFailure = {
     const logged = outage?.logged ? `${describeOutage(outage)} ` : '';
     return {
       cause: `${logged}Job ${longest.data.itemId} has to wait ${formatMs(waitMs)} for a retry${trouble}. The backoff has a base of ${formatExactMs(backoffBaseMs)}, a factor of ${backoffFactor} and a cap of ${formatExactMs(backoffCapMs)}.`,
+      explanation:
+        'After a failed try, a job waits before its next one. That wait was far longer than the trouble lasted, so the job sat idle when it could have run.',
       fixes: [
         attempts !== undefined && {
           id: 'shorter-backoff',

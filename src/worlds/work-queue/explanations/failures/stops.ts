@@ -5,6 +5,7 @@ import { getEntryMs } from '#engine/narration/runEvents.ts';
 import { timeLink } from '#engine/narration/wording.ts';
 import type { Params } from '../../model/parameters.ts';
 import { acksBeforeWork } from '../../model/protocol/worker.ts';
+import { explainExtraTry } from './explain.ts';
 import { getAttemptMs, getDeliveries, getHoldMs, getLongestJobMs, isVictim, timeoutWithin } from './jobs.ts';
 import { procedures } from './procedures.ts';
 import { SLOWEST_JOB } from './slowestJob.ts';
@@ -97,6 +98,11 @@ const findHarmful = (run: WorkQueueEvidence, harmId: string): readonly Interrupt
 const pickInterruption = (run: WorkQueueEvidence, all: readonly Interruption[]): Interruption | undefined =>
   run.faults.flatMap((fault) => all.find((candidate) => candidate.fault === fault) ?? [])[0] ?? all[0];
 
+function explainInterruption(harmId: string): string {
+  if (harmId === 'lost') return 'Nothing brought its unfinished work back.';
+  return harmId === 'open' || harmId === 'timeInSystemP95Ms' ? 'That held jobs up.' : explainExtraTry(harmId);
+}
+
 export const sigtermIgnored: WorkQueueFailure = {
   id: 'sigterm-ignored',
   harms: HARMS,
@@ -110,6 +116,7 @@ export const sigtermIgnored: WorkQueueFailure = {
     const time = getTimeToFinish(run, parameters);
     return {
       cause: `The workers ignore SIGTERM. In ${formatStop(interruption)}, ${run.name(attempt.address)} went on as before. When its grace period of ${formatExactMs(parameters.gracePeriodMs)} ended, it was killed during job ${attempt.jobId}.`,
+      explanation: `A worker is warned before it’s shut down. This one ignored the warning, and was killed in the middle of a job. ${explainInterruption(harmId)}`,
       fault,
       fixes: [time ? { id: 'handle-sigterm', changes: { onTerminate: 'finish', ...time } } : RELEASE],
       advice: time ? undefined : `Handle the signal. ${CHECKPOINT_ADVICE}`,
@@ -146,6 +153,7 @@ export const killedMidJob: WorkQueueFailure = {
     ];
     return {
       cause: sentences.filter(Boolean).join(' '),
+      explanation: `A worker that is being shut down gets only a limited time to finish. This one had to stop in the middle of a job. ${explainInterruption(harmId)}`,
       // The removal test can't see a delay before the job would have been done. The fix's replay checks it instead.
       fault: wait && harmId === 'timeInSystemP95Ms' && isPending ? undefined : fault,
       fixes: passesLimit ? [release, wait] : [wait, release],

@@ -41,6 +41,8 @@ const waitLonger = (parameters: Params): WorkQueueFix | false =>
 const formatEarlyTimeout = (parameters: Params): string =>
   `The queue’s answer takes up to ${formatMs(getQueueTripMs(parameters))}, but the submit timeout is ${formatExactMs(parameters.submitTimeoutMs)}.`;
 
+const CONFIRMATION = 'A producer sends a job to the queue, and waits only so long for a confirmation.';
+
 export const queueFull: WorkQueueFailure = {
   id: 'queue-full',
   harms: ['submissionsFailed'],
@@ -52,6 +54,7 @@ export const queueFull: WorkQueueFailure = {
     const overload = findOverload(run);
     return {
       cause: `The queue holds at most ${formatCounted(queueCapacity, 'job')}, and refused ${formatCounted(run.all('itemRefused').length, 'submission')}.${overload ? ` ${overload.sentence}` : ''}`,
+      explanation: `The queue holds at most ${formatCounted(queueCapacity, 'job')}, and refuses new ones while it’s full. A producer tries only so often, so it gave up on jobs that found no room.`,
       fixes: [
         overload && addWorkers(run, overload.load),
         // Under lasting overload, a larger queue only fills later.
@@ -75,6 +78,7 @@ export const submitTimeoutTooShort: WorkQueueFailure = {
       return undefined;
     return {
       cause: `${formatEarlyTimeout(parameters)} A producer gives up after ${formatCounted(parameters.submitAttempts, 'attempt')}, although the queue may have the job.`,
+      explanation: `${CONFIRMATION} The answer takes longer than that, so the producer gave up, although the queue may have the job.`,
       fixes: [waitLonger(parameters)],
     };
   },
@@ -105,6 +109,7 @@ export const queueUnreachable: WorkQueueFailure = {
       if (messageLossProbability === 0) return undefined;
       return {
         cause: `${formatShare(messageLossProbability)} of the messages get lost. ${formatPatience(parameters)}`,
+        explanation: `${CONFIRMATION} The network lost messages, so no confirmation came, and the producer gave up.`,
         fixes: [retrySubmissions(parameters, attemptsFor(2 * messageLossProbability), submitTimeoutMs)],
       };
     }
@@ -113,6 +118,7 @@ export const queueUnreachable: WorkQueueFailure = {
     const canBridge = fault.hasEnded && timeoutMs <= Math.max(submitTimeoutMs, MAX_SUBMIT.timeoutMs);
     return {
       cause: `${capitalize(fault.text)} ${formatOutageLength(fault)}, and a producer got no answer from the queue. ${formatPatience(parameters)}`,
+      explanation: `${CONFIRMATION} The queue was out of reach, so no confirmation came, and the producer gave up.`,
       fault,
       fixes: [canBridge && retrySubmissions(parameters, Math.ceil(neededMs / timeoutMs), timeoutMs)],
       advice: formatProcedure(procedures.outbox),
@@ -141,6 +147,7 @@ export const duplicateSubmission: WorkQueueFailure = {
         : `The queue deduplicates for only ${formatExactMs(deduplicationMs)}`;
     return {
       cause: `${longerTimeout ? `${formatEarlyTimeout(parameters)} ` : ''}${sender} the submission of job ${copies[0]!.data.itemId} again. ${window}, and accepted the copy.`,
+      explanation: `${isEcho ? 'The network delivered a job to the queue twice' : 'A producer heard nothing back in time, so it sent a job to the queue again'}. The queue took the copy for a new job, so it was done twice.`,
       fixes: [
         { id: 'idempotent', changes: { idempotent: true } },
         { id: 'deduplicate', changes: { deduplicationMs: deduplicationFor(parameters) } },

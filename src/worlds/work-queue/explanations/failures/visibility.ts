@@ -4,6 +4,7 @@ import { sumBy } from '#common/utils/math.ts';
 import { batchSizeFor, HOUR_MS, MINUTE_MS, roundDown } from '#engine/failures/formulas.ts';
 import type { Params } from '../../model/parameters.ts';
 import { acksBeforeWork } from '../../model/protocol/worker.ts';
+import { explainExtraTry, explainVisibility } from './explain.ts';
 import {
   type Delivery,
   findMax,
@@ -134,6 +135,7 @@ export const prefetchExpiry: WorkQueueFailure = {
         : '';
     return {
       cause: `A worker fetches up to ${fetchCount} jobs at a time and ${need} for each. Their visibility timeout of ${formatExactMs(visibilityTimeoutMs)} runs while they wait, and ended ${formatCounted(expiries.length, 'delivery', 'deliveries')} early.${others}${heartbeat}`,
+      explanation: `${explainVisibility(parameters)} Workers take jobs in batches, and a batch took longer than that. ${explainExtraTry(harmId)}`,
       fixes: [
         { id: 'smaller-batch', changes: { fetchCount: batchSizeFor(visibilityTimeoutMs, getHoldMs(run)) } },
         raiseVisibility(run, parameters),
@@ -162,6 +164,7 @@ export const visibilityTooShort: WorkQueueFailure = {
     const fixes = passesLimit || heartbeatMs > 0 ? [renew(parameters), longer] : [longer, renew(parameters)];
     return {
       cause: describeLongJob(run, expiry),
+      explanation: `${explainVisibility(parameters)} A worker needed longer than that, and the queue can’t tell slow from dead. ${explainExtraTry(harmId)}`,
       // If late deletes are refused, an idempotent job would still come back for ever.
       fixes: [...fixes, lateDeleteAccepted && { id: 'idempotent', changes: { idempotent: true } }],
     };
@@ -195,6 +198,7 @@ export const retriesOutlastVisibility: WorkQueueFailure = {
     const { delivery, parameters, workMs } = expiry;
     return {
       cause: `A worker retries immediately and keeps the job meanwhile. Its ${delivery.attempts.length} attempts at job ${delivery.jobId} took ${formatMs(workMs)}, and the visibility timeout of ${formatExactMs(parameters.visibilityTimeoutMs)} ended before the queue heard the outcome.`,
+      explanation: `${explainVisibility(parameters)} A worker used that time up on retries of its own. ${explainExtraTry(harmId)}`,
       fixes: [{ id: 'retry-in-queue', changes: { retryStrategy: 'exponential' } }, renew(parameters)],
     };
   },

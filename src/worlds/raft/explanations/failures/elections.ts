@@ -115,7 +115,7 @@ export const packetLossElections: RaftFailure = {
     return {
       cause: `${formatShare(messageLossProbability)} of the messages get lost, including heartbeats and votes. Heartbeats are ${formatExactMs(heartbeatIntervalMs)} apart, and servers give up on each other after ${formatExactMs(electionTimeoutMinMs)} of silence or more.`,
       explanation: withOutage(
-        'A server can’t tell lost messages from a dead leader, so it calls an election. Its messages for that can get lost too.',
+        'A server that misses too many of the leader’s messages takes it for dead, and calls an election. The votes can get lost too.',
         harmId,
       ),
       fixes: [...getTimerFixes(parameters, getRoundTripMs(parameters)), !parameters.preVote && PRE_VOTE],

@@ -46,7 +46,7 @@ export const poisonBlocksPartition: StreamsFailure = {
     };
     return {
       cause: `Record ${itemId} failed ${formatTimes(failures)}. A failed record is retried in place without a limit, so the rest of ${formatPartition(partition)} waited behind it.`,
-      explanation: `Each part of the stream is processed strictly in order. One record ${failures > 1 ? 'kept failing' : 'failed'}, and its consumer retries instead of moving on. So the records behind it had to wait.`,
+      explanation: `Each part of the stream is processed strictly in order. One record failed, and its consumer ${failures > 1 ? 'kept retrying it' : 'stopped to retry it'}. So the records behind it had to wait.`,
       fixes: isTransient(run) ? [RETRY_TOPIC_FIX] : [deadLetter, RETRY_TOPIC_FIX],
       advice:
         isTransient(run) && !wait.isOpen

@@ -200,9 +200,9 @@ export const isRepeatHarm = (harmId: HarmId): boolean => harmId === 'duplicates'
 /** The last sentence of an explanation in which a consumer lost its partitions while it was at work. */
 export function explainRemoval(harmId: HarmId): string {
   if (isRepeatHarm(harmId)) return 'Its records were handed out again, and processed twice.';
-  if (harmId === 'oneConsumerPerPartition') return 'Another consumer got its share while it was still working on it.';
+  if (harmId === 'oneConsumerPerPartition') return 'For a while, two consumers then worked on the same share.';
   return harmId === 'revocations'
-    ? 'So the work had to be shared out again.'
+    ? 'The work then had to be shared out again.'
     : 'Records waited while the work was shared out again.';
 }
 

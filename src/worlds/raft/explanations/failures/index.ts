@@ -46,9 +46,9 @@ export const failures: readonly RaftFailure[] = [
   clientCutOff,
   electionGap,
   slowCommits,
-  lostMessage,
-  quorumLatency,
   noWorkers,
   slowPolling,
   backlog,
+  lostMessage,
+  quorumLatency,
 ];

@@ -184,22 +184,27 @@ export const clientCutOff: RaftFailure = {
 
 export const lostMessage: RaftFailure = {
   id: 'lost-message',
-  harms: WAIT_HARMS,
+  harms: [...WAIT_HARMS, 'jobsOpen'],
   isGeneral: true,
-  detect(run) {
-    const lost = run.all(
-      'messageDropped',
-      ({ data }) => ['lost', 'byHand'].includes(data.reason) && ['request', 'reply'].includes(data.message.kind),
-    );
+  detect(run, harmId) {
+    // Only the workers' messages hold up a job that is in the queue.
+    const isBacklog = harmId === 'jobsOpen';
+    const lost = run
+      .all(
+        'messageDropped',
+        ({ data }) => ['lost', 'byHand'].includes(data.reason) && ['request', 'reply'].includes(data.message.kind),
+      )
+      .filter(({ address, data }) => !isBacklog || [data.from, address].some((end) => end.startsWith('worker')));
     if (lost[0] === undefined || run.first('operationRetried') === undefined) return undefined;
     const parameters = run.getParametersAt(getEntryMs(lost[0]));
     const { clientTimeoutMs, messageLossProbability } = parameters;
+    if (isBacklog && lost.length * clientTimeoutMs < RARE_SHARE * run.endMs) return undefined;
     // After a timeout, a client asks a follower first. So a retry takes four messages.
     const failedShare = Math.min(1 - RARE_SHARE, 1 - power(1 - messageLossProbability, 4));
     const tries = failedShare === 0 ? lost.length : Math.ceil(log(RARE_SHARE) / log(failedShare));
     return {
-      cause: `The network lost ${formatCounted(lost.length, 'request or reply', 'requests or replies')}. A client notices that only when its timeout of ${formatExactMs(clientTimeoutMs)} runs out, and then retries.`,
-      explanation: `Nothing tells a client that its request or the answer got lost. It waits ${formatExactMs(clientTimeoutMs)} before it tries again, so each such loss made a request that much slower.`,
+      cause: `The network lost ${formatCounted(lost.length, 'request or reply', 'requests or replies')}. A ${isBacklog ? 'worker' : 'client'} notices that only when its timeout of ${formatExactMs(clientTimeoutMs)} runs out, and then retries.`,
+      explanation: `Nothing tells a ${isBacklog ? 'worker' : 'client'} that its request or the answer got lost. It waits ${formatExactMs(clientTimeoutMs)} before it tries again, so ${isBacklog ? 'it got less done, and jobs piled up' : 'each such loss made a request that much slower'}.`,
       advice: 'The retry did its job, and the delay is its cost. If messages get lost often, repair the network.',
       expectedDelayMs: tries * (clientTimeoutMs + getRequestMs(parameters)),
     };

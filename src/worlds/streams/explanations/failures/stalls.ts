@@ -8,6 +8,7 @@ import { SILENCING_FAULTS } from '#engine/failures/faults.ts';
 import { HEADROOM } from '#engine/failures/formulas.ts';
 import { getEntryMs } from '#engine/narration/runEvents.ts';
 import { timeLink } from '#engine/narration/wording.ts';
+import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
 import type { Address } from '#engine/simulation/kernel/types.ts';
 import { BROKER, RESULT_STORE } from '../../../common/model/addresses.ts';
 import { getRoundTripMs, usesLeases } from '../../model/parameters.ts';
@@ -129,20 +130,29 @@ function getStandstills(run: StreamsEvidence) {
   return standstills;
 }
 
-/** With one consumer, the group has nobody to hand the partitions to. */
-function detectSilentSoleConsumer(run: StreamsEvidence) {
+/** Whether every consumer is down, frozen or cut off for as long as this fault lasts. */
+function silencesLastConsumer({ fromMs, toMs }: StreamsFault, run: StreamsEvidence): boolean {
+  const silent = run
+    .findFaults(['crash', 'pause', 'partition'], { target: 'consumer' })
+    .filter((other) => other.fromMs <= fromMs && other.toMs >= toMs)
+    .flatMap(({ addresses }) => addresses.filter((address) => parseAddress(address).kind === 'consumer'));
+  return [fromMs, toMs].every((atMs) => run.getParametersAt(atMs).consumers <= new Set(silent).size);
+}
+
+/** The group has nobody to hand a silent consumer's partitions to. */
+function detectSilentGroup(run: StreamsEvidence) {
   const fault = run
-    .findFaults(['pause', 'partition'], { target: 'consumer' })
-    .find(({ fromMs, toMs }) => [fromMs, toMs].every((atMs) => run.getParametersAt(atMs).consumers === 1));
-  return (
-    fault && {
-      fault,
-      cause: `${capitalize(fault.text)} ${formatLength(fault)}, and the group has no other consumer.`,
-      explanation: `The only consumer was ${fault.command.do === 'pause' ? 'frozen' : 'cut off'}, and there was no other to take over. So the records had to wait for it.`,
-      advice: `Run a second consumer. It takes over ${usesLeases(run.parameters) ? 'once the leases have expired' : 'after the session timeout'}.`,
-      expectedDelayMs: fault.durationMs + getRecoveryMs(run),
-    }
-  );
+    .findFaults(['crash', 'pause', 'partition'], { target: 'consumer' })
+    .find((candidate) => silencesLastConsumer(candidate, run));
+  if (fault === undefined) return undefined;
+  const isSole = run.getParametersAt(fault.fromMs).consumers === 1;
+  return {
+    fault,
+    cause: `${capitalize(fault.text)} ${formatLength(fault)}, and the group has no other ${isSole ? '' : 'working '}consumer.`,
+    explanation: `${isSole ? 'The only consumer was out of action, and there was no other to take over' : 'All consumers were out of action at the same time, so none could take over from another'}. With nobody reading the stream, records could only pile up.`,
+    advice: `Run ${isSole ? 'a second' : 'another'} consumer. It takes over ${usesLeases(run.parameters) ? 'once the leases have expired' : 'after the session timeout'}.`,
+    expectedDelayMs: fault.durationMs + getRecoveryMs(run),
+  };
 }
 
 export const consumersStopped: StreamsFailure = {
@@ -151,7 +161,7 @@ export const consumersStopped: StreamsFailure = {
   isGeneral: true,
   detect(run) {
     const standstill = maxBy(getStandstills(run), getDurationMs);
-    if (standstill === undefined) return detectSilentSoleConsumer(run);
+    if (standstill === undefined) return detectSilentGroup(run);
     const { exit, toMs } = standstill;
     const fault = findExitFault(exit, run);
     const durationMs = getDurationMs(standstill);

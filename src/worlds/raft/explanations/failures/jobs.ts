@@ -25,7 +25,7 @@ const MAX_DELIVERIES = 20;
 const USUAL_POLL_MS = SECOND_MS;
 
 const describeTakeBack = (harmId: string): string =>
-  harmId === 'deadLetters' ? 'counted a failed try. A job with no tries left is set aside' : 'handed the job out again';
+  harmId === 'deadLetters' ? 'counted a failed try. A job with no tries left is set aside' : 'delivered the job again';
 
 export const visibilityTooShort: RaftFailure = {
   id: 'visibility-too-short',

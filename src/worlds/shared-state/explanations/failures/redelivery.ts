@@ -56,7 +56,7 @@ function toRepeatedDelivery(
       toMs: getEntryMs(second),
       cause: `the worker did job ${itemId} without deleting it from the queue. So the queue delivered it again.`,
       explanation:
-        'The worker did a job, but the queue didn’t hear that in time. To the queue, that looks just the same as a job that was never done, so it handed the job out again.',
+        'The worker did a job, but the queue didn’t hear that in time. To the queue, that looks just the same as a job that was never done, so it delivered the job again.',
     };
   const [, resent] = run.all('jobQueued', ({ data }) => data.itemId === itemId && data.by === RELAY);
   return (

@@ -199,7 +199,7 @@ export const isRepeatHarm = (harmId: HarmId): boolean => harmId === 'duplicates'
 
 /** The last sentence of an explanation in which a consumer lost its partitions while it was at work. */
 export function explainRemoval(harmId: HarmId): string {
-  if (isRepeatHarm(harmId)) return 'Its records were handed out again, and processed twice.';
+  if (isRepeatHarm(harmId)) return 'Its records were read again, and so processed twice.';
   if (harmId === 'oneConsumerPerPartition') return 'For a while, two consumers then worked on the same share.';
   return harmId === 'revocations'
     ? 'The work then had to be shared out again.'

@@ -2,9 +2,10 @@ import { formatDuration } from '#common/format/duration.ts';
 import { formatCounted } from '#common/format/format.ts';
 import type { Diagnosis, FixReport } from '#engine/narration/fix.ts';
 import type { RecordedViolation } from '#engine/narration/runHistory.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { accept, refuse } from '#engine/simulation/scenarios/validation.ts';
-import { findFixes } from '#runs/analysis/fixes/findFixes.ts';
+import { type FixOptions, findFixes } from '#runs/analysis/fixes/findFixes.ts';
 import { isUndecidedByLog } from '#runs/analysis/fixes/logFindings.ts';
 import { type RunSummary, summarizeRun } from '#runs/analysis/fixes/summary.ts';
 import { runScenario } from '#runs/analysis/run.ts';
@@ -38,6 +39,7 @@ import {
   simulateFixes,
 } from './logAnswer.ts';
 import { formatItem, indent, type Sink, write, writeLines } from './output.ts';
+import { diagnosePlayground } from './playgroundDiagnosis.ts';
 import { formatSide, selectSides } from './sides.ts';
 
 type SideAnswer = FixReport & { readonly violations: readonly RecordedViolation[] };
@@ -69,7 +71,11 @@ export const fixesCommand: CliCommand = async (context) => {
     await printLogAnswer(context, log, simulateFixes(log, loaded.value, invariantId), options[0]!);
     return accept(violatesInLog(log, loaded.value, invariantId) ? 0 : 1);
   }
-  const answers = sides.value.map(({ scenario }) => findAnswer(summarizeRun(scenario, world), invariantId, showsAll));
+  const answers = sides.value.map(({ scenario }) => {
+    const run = summarizeRun(scenario, world);
+    const lead = invariantId ? undefined : diagnosePlayground(loaded.value, scenario, msToMicros(scenario.untilMs));
+    return findAnswer(run, { invariantId, lead, hasDeadlines: showsAll });
+  });
   const status = answers[0]!.violations.length > 0 ? 0 : 1;
   if (args.flags.has('--json')) {
     await writeSidesJson(
@@ -124,15 +130,16 @@ function violatesInLog(
   return runScenario(scenario, world).promises.some(({ id, kept }) => kept === false && id === (invariantId ?? id));
 }
 
-function findAnswer(run: RunSummary, invariantId: string | undefined, showsAll: boolean): SideAnswer {
+function findAnswer(run: RunSummary, options: FixOptions): SideAnswer {
+  const { invariantId, hasDeadlines } = options;
   const violations = run.recorded.broken.filter(({ id }) => id === (invariantId ?? id));
   const isKept = invariantId !== undefined && violations.length === 0 && !isUndecidedByLog(invariantId, run.scenario);
   if (isKept) return { violations, failures: [], actions: [], playerFixes: [] };
-  const reports = findFixes(run, { invariantId, hasDeadlines: showsAll });
+  const reports = findFixes(run, options);
   const first: FixReport = reports.next().value!;
   // Actions and deadlines take many more replays, so they are found only on request, or if there is nothing else to say.
   const isAnswered = first.failures.some(({ fixes, advice }) => fixes.length > 0 || advice !== undefined);
-  return { violations, ...((showsAll || !isAnswered ? [...reports].at(-1) : undefined) ?? first) };
+  return { violations, ...((hasDeadlines || !isAnswered ? [...reports].at(-1) : undefined) ?? first) };
 }
 
 function formatViolation(

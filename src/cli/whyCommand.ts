@@ -33,6 +33,7 @@ import {
 } from './logAnswer.ts';
 import { parseDurationOption } from './options.ts';
 import { formatItem, indent, write, writeLines } from './output.ts';
+import { diagnosePlayground } from './playgroundDiagnosis.ts';
 import { formatSide, selectSides } from './sides.ts';
 
 /** Explains a run's worst harm, or the state of a process, a job or an invariant at a given time. */
@@ -54,7 +55,12 @@ export const whyCommand: CliCommand = async (context) => {
   const aboutOption = values.get('--about');
   const atMicros = msToMicros(at.value);
   const subjects = getCandidateSubjects(aboutOption, atOption !== undefined, world);
-  const answers = sides.value.map((side) => findAnswer(subjects, atMicros, side.scenario, world));
+  const answers = sides.value.map((side) => {
+    const lead = aboutOption === undefined ? diagnosePlayground(loaded.value, side.scenario, atMicros) : undefined;
+    if (lead === undefined) return findAnswer(subjects, atMicros, side.scenario, world);
+    const traced = findAnswer([{ kind: 'run', harmId: lead.harm.id }], atMicros, side.scenario, world);
+    return { kind: 'trouble' as const, question: 'What went wrong?', steps: [], ...traced, failures: lead.failures };
+  });
   const options = sides.value.map((side) => ({
     ...output.value,
     origin: { args: context.args, world, side, keepNames },

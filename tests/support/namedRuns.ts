@@ -90,13 +90,28 @@ export async function listRunTexts(whole: Scenario, endMicros: number) {
 export function listPlaygroundTexts(request: StoryRequest) {
   const player = new PlaygroundDriver(request.scenario, request.endMicros);
   const { now, meters, describe } = player.read();
-  const { headline, detail, why, help, meaning, system, question, steps, comparison, actions, hiddenParts } =
-    draftStory(request);
+  const {
+    headline,
+    detail,
+    why,
+    help,
+    failedAttempt,
+    chart,
+    secondAct,
+    system,
+    question,
+    steps,
+    comparison,
+    actions,
+    hiddenParts,
+  } = draftStory(request);
   const bars = comparison.bars.flatMap(({ label, note, figure }) => [label, note, figure]);
   return {
     meters: [now, ...meters.flatMap(({ outcome }) => (outcome.describe ? describe(outcome) : []))],
     meterAnswers: meters.flatMap(({ outcome }) => listAnswerTexts(player.askWhy(undefined, outcome))),
-    story: [headline, detail, why, help, meaning, system, question, comparison.title, ...actions, ...bars],
+    story: [headline, detail, why, help, failedAttempt, system, question, comparison.title, ...actions, ...bars],
+    chart: [chart?.title, chart?.description],
+    secondAct: secondAct?.steps.map(({ text }) => text) ?? [],
     note: [comparison.note],
     steps: steps.map(({ text }) => text),
     hiddenParts: [String(hiddenParts.length)],

@@ -63,6 +63,8 @@ export type Failure<C extends CatalogueTypes = CatalogueTypes> = {
   readonly modes?: readonly string[];
   /** It is true of many runs, so it is named only if no specific failure is found. */
   readonly isGeneral?: true;
+  /** It is how the system replaces a leader, so a story that has nothing else to tell is good news. */
+  readonly isFailover?: true;
   /** It keeps single jobs from idle workers, so it is the first suspect for one extreme wait. */
   readonly strandsJobs?: true;
   /** Looks for its mechanism in one finished run. It never simulates. `harmId` is the one of `harms` that is asked about. */

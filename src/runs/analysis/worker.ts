@@ -22,7 +22,6 @@ import { MemoryLimitError } from './runObserver.ts';
 import { fuzzWithSeed } from './search.ts';
 import { shrink } from './shrink.ts';
 import { runSweepJob, type SweepJob, type SweepLine } from './sweep.ts';
-import { findTroubleshootPage, type TroubleshootPage, type TroubleshootQuestion } from './troubleshootPage.ts';
 import { WindowNarrator } from './windowNarrator.ts';
 
 /**
@@ -50,13 +49,6 @@ export type AnalysisRequest =
       /** Leaves out the cause and the fixes, which take many runs. */
       readonly stepsOnly?: boolean;
       readonly side: SideName;
-      readonly id: number;
-    }
-  /** Finds the page in Troubleshoot for a playground's harm. */
-  | {
-      readonly kind: 'troubleshoot';
-      readonly scenario: Scenario;
-      readonly question: TroubleshootQuestion;
       readonly id: number;
     }
   /** Minimises a scenario that violates an invariant. */
@@ -119,7 +111,6 @@ export type AnalysisResponse =
       readonly answer: Answer | undefined;
       readonly isFinal: boolean;
     }
-  | { readonly kind: 'troubleshoot'; readonly id: number; readonly page: TroubleshootPage | undefined }
   /** The shrunk scenario and its description. Undefined if the invariant holds. */
   | { readonly kind: 'shrunk'; readonly id: number; readonly short: ShrunkRun | undefined }
   /** Like `shrunk`, with the violation's reason as the first sentence. */
@@ -173,11 +164,6 @@ export function createWorkerHandler(
         if (answer && world && !stepsOnly)
           answer = addHindsight(answer, getSideScenario(scenario, side), world, question);
         post({ kind: 'explained', id, answer, isFinal: true });
-        return;
-      }
-      if (message.kind === 'troubleshoot') {
-        const { scenario, question, id } = message;
-        post({ kind: 'troubleshoot', id, page: findTroubleshootPage(scenario, getWorldOf(scenario)!, question) });
         return;
       }
       if (message.kind === 'fixes') {

@@ -4,6 +4,9 @@ import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { readAmount, readValue, WEIGHTS } from '../playback/scoreboard.ts';
 import type { ForkPeriod } from './fork.ts';
 
+/** What a change does to an outcome. If a harm is `postponed` or `moved`, its figure falls, but nobody is better off. */
+export type FixVerdict = 'prevented' | 'improved' | 'unclear' | 'worsened' | 'postponed' | 'moved';
+
 /** An outcome in the run with a change, and in the run without it. Totals count from the change. */
 export type Difference = {
   readonly outcome: Outcome;
@@ -15,16 +18,21 @@ export type Difference = {
   readonly sharedLeftover: number;
   /** In the outcome's steps: negative if worse, and 0 within chance. */
   readonly gain: number;
+  readonly verdict: FixVerdict;
+  /** For a `moved` harm: the one that has risen instead. */
+  readonly movedTo?: Difference;
   /** The change is meant to improve it. */
   readonly isAim: boolean;
   /** The change is known to make it worse. */
   readonly isKnownCost: boolean;
 };
 
+export type FixAims = Pick<FixOption, 'improves' | 'worsens' | 'mayOnlyDelayHarm'>;
+
 /** What is known of a change before it is measured. A repair chooses and replaces no option. */
 export type Intent = {
-  readonly chosen: readonly FixOption[];
-  readonly replaced: readonly FixOption[];
+  readonly chosen: readonly FixAims[];
+  readonly replaced: readonly FixAims[];
   /** A later fault has struck one process or message, which the two runs had in different states. */
   readonly isConfounded: boolean;
 };
@@ -32,9 +40,24 @@ export type Intent = {
 const MIN_CLEAR_SHARE = 0.2;
 /** A shift in timing alone decides whether the last job or two finish within the period. */
 const MIN_DONE_GAP = 3;
-/** A count that has fallen is no gain if this share of its jobs ended up worse off. */
-const MIN_MOVED_SHARE = 0.5;
+/** A count that has fallen is no gain if this share of its jobs ended up worse off, or only later. */
+export const MIN_DISPLACED_SHARE = 0.5;
 
+/**
+ * Whether two amounts differ by more than chance. Any change shifts a run's random events, and the difference of two
+ * counts, a and b, has the standard deviation √(a + b). An expected difference must reach one of those, and a surprise two.
+ */
+function differsClearly({ kind, step = 1, limit = 0 }: Outcome, a: number, b: number, isExpected: boolean): boolean {
+  const larger = Math.max(a, b);
+  const deviation = Math.sqrt((a + b) / step);
+  const minGap = Math.max((MIN_CLEAR_SHARE * larger) / step, kind === 'done' ? MIN_DONE_GAP : 0);
+  return larger >= limit && a !== b && Math.abs(a - b) / step >= Math.max((isExpected ? 1 : 2) * deviation, minGap);
+}
+
+export const isClearlySmaller = (outcome: Outcome, amount: number, other: number, isExpected = true): boolean =>
+  amount < other && differsClearly(outcome, amount, other, isExpected);
+
+/** Judges a change by each outcome. `own` is the run with it. */
 export function compare(
   outcomes: readonly Outcome[],
   own: ForkPeriod,
@@ -45,53 +68,62 @@ export function compare(
   const servesNobody = differences.every(
     ({ outcome, amount, other }) => outcome.kind !== 'done' || amount + other === 0,
   );
+  const isRepair = intent.chosen.length === 0;
   const mayOnlyDelayHarm = intent.chosen.some((option) => option.mayOnlyDelayHarm);
   const moreDone = sumBy(differences, ({ outcome, amount, other }) => (outcome.kind === 'done' ? amount - other : 0));
 
-  function isMoot({ outcome, amount, other, gain }: Difference): boolean {
-    // A harm that is only put off gets no job done instead.
-    if (gain > 0 && mayOnlyDelayHarm && moreDone < MIN_CLEAR_SHARE * gain) return true;
-    // Less load finishes fewer jobs, which is no loss.
-    if (outcome.kind === 'done') return gain < 0 && intent.chosen.length === 0;
-    // A repair that lets work in again only moves its wait to where a meter sees it.
-    if (outcome.kind === 'waiting') return gain < 0 && intent.chosen.length === 0 && differences.some(servesMore);
+  function discountIfMoot(difference: Difference): Difference {
+    const { outcome, amount, other, gain } = difference;
     // If every job fails in both runs, they differ only in how soon.
-    return outcome.kind === 'failed' && servesNobody && amount > 0 && other > 0;
+    const failsAnyway = outcome.kind === 'failed' && servesNobody && amount > 0 && other > 0;
+    // A harm that is only put off gets no job done instead.
+    const isPutOff = mayOnlyDelayHarm && moreDone < MIN_CLEAR_SHARE * gain;
+    if (gain > 0 && (failsAnyway || isPutOff)) return { ...difference, gain: 0, verdict: 'postponed' };
+    // Less load finishes fewer jobs, which is no loss.
+    const isLessLoad = isRepair && outcome.kind === 'done';
+    // A repair that lets work in again only moves its wait to where a meter sees it.
+    const isUncoveredWait = isRepair && outcome.kind === 'waiting' && differences.some(servesMore);
+    const isMoot = gain < 0 && (failsAnyway || isLessLoad || isUncoveredWait);
+    return isMoot ? { ...difference, gain: 0, verdict: 'unclear' } : difference;
   }
-  const relevant = discount(differences, isMoot);
-  return discount(relevant, (difference) => isMovedToWorseOutcome(difference, relevant, intent, moreDone));
+  const relevant = differences.map(discountIfMoot);
+  return relevant.map((difference) => {
+    const movedTo = findDisplacement(difference, relevant, intent, moreDone);
+    return movedTo ? { ...difference, gain: 0, verdict: 'moved', movedTo } : difference;
+  });
 }
 
-const discount = (
-  differences: readonly Difference[],
-  matches: (difference: Difference) => boolean,
-): readonly Difference[] =>
-  differences.map((difference) => (matches(difference) ? { ...difference, gain: 0 } : difference));
-
-/** Whether a figure is better only because its jobs had a worse outcome, as when they're lost instead of dead-lettered. */
-function isMovedToWorseOutcome(
+/** Where the jobs went, if a figure is better only because they fared no better, as when they're lost instead of dead-lettered. */
+function findDisplacement(
   improved: Difference,
   all: readonly Difference[],
   intent: Intent,
   moreDone: number,
-): boolean {
-  const { kind, unit } = improved.outcome;
-  if (improved.gain <= 0 || kind === 'done') return false;
+): Difference | undefined {
+  const { kind, unit, isOverload } = improved.outcome;
+  if (improved.gain <= 0 || kind === 'done') return undefined;
   // A fix can accept a wrong result on purpose, such as a stale read instead of none. A repair only uncovers one.
   const acceptsWrongResults = improved.isAim || intent.chosen.length === 0;
   const harmKinds: readonly Outcome['kind'][] = acceptsWrongResults
     ? ['refused', 'failed']
     : ['refused', 'failed', 'wrong'];
-  const worse = all.filter(({ outcome }) => harmKinds.includes(outcome.kind) && WEIGHTS[outcome.kind] > WEIGHTS[kind]);
+  const harms = all.filter((other) => other !== improved && harmKinds.includes(other.outcome.kind));
+  const findLargest = (candidates: readonly Difference[]) => candidates.toSorted((a, b) => getGap(b) - getGap(a))[0];
+  // A client is no better off if its job is rejected instead of timing out.
+  const failsAsOften = sumBy(harms, getGap) >= (1 - MIN_CLEAR_SHARE) * improved.gain;
+  if (isOverload && failsAsOften && moreDone < MIN_CLEAR_SHARE * improved.gain) return findLargest(harms);
+
+  const worse = harms.filter(({ outcome }) => WEIGHTS[outcome.kind] > WEIGHTS[kind]);
   const movedCount = sumBy(worse, getGap);
-  if (movedCount <= Math.max(0, moreDone)) return false;
+  if (movedCount <= Math.max(0, moreDone)) return undefined;
   const countsJobs = unit === undefined && kind !== 'internal';
-  return countsJobs ? movedCount >= MIN_MOVED_SHARE * improved.gain : worse.some(({ gain }) => gain < 0);
+  const isMoved = countsJobs ? movedCount >= MIN_DISPLACED_SHARE * improved.gain : worse.some(({ gain }) => gain < 0);
+  return isMoved ? findLargest(worse) : undefined;
 }
 
 function compareOutcome(outcome: Outcome, own: ForkPeriod, without: ForkPeriod, intent: Intent): Difference {
-  const { id, kind, step = 1, limit = 0, floor = 0 } = outcome;
-  const lists = (options: readonly FixOption[], key: 'improves' | 'worsens') =>
+  const { id, kind, step = 1, limit = 1, floor = 0 } = outcome;
+  const lists = (options: readonly FixAims[], key: 'improves' | 'worsens') =>
     options.some((option) => option[key]?.includes(id));
   const isAim = lists(intent.chosen, 'improves');
   const isKnownCost = lists(intent.chosen, 'worsens') || (lists(intent.replaced, 'improves') && !isAim);
@@ -100,20 +132,18 @@ function compareOutcome(outcome: Outcome, own: ForkPeriod, without: ForkPeriod, 
   const gain = (kind === 'done' ? amount - other : other - amount) / step;
   const isExpected = gain > 0 ? isAim || intent.chosen.length === 0 || lists(intent.replaced, 'worsens') : isKnownCost;
 
-  // The difference of two counts of chance events, a and b, has the standard deviation √(a + b). Any change shifts a
-  // run's chance events, so an unexpected difference needs two of those.
-  const deviation = Math.sqrt((amount + other) / step);
-  const larger = Math.max(amount, other);
-  const minGap = Math.max((MIN_CLEAR_SHARE * larger) / step, kind === 'done' ? MIN_DONE_GAP : 0);
-  const isClear = Math.abs(gain) >= Math.max((isExpected ? 1 : 2) * deviation, minGap);
+  const isClear = differsClearly(outcome, amount, other, isExpected);
   // One freeze can make a long wait in one run alone, so that is no cost, even of a fix that is known to delay work.
   const isLongerWait = gain < 0 && outcome.limit !== undefined && outcome.unit === 'ms';
   const isAttributable = !intent.isConfounded || (isExpected && !isLongerWait);
   // Setting leftovers apart must not make a gain that the meters don't show.
   const isOnlyApparent =
     gain > 0 && leftover > 0 && amount + leftover > (1 - MIN_CLEAR_SHARE) * (other + sharedLeftover);
-  const counts = isClear && isAttributable && !isOnlyApparent && larger >= limit && amount >= floor;
-  return { outcome, ...measured, gain: counts ? gain : 0, isAim, isKnownCost };
+  const difference = { outcome, ...measured, isAim, isKnownCost };
+  if (!isClear || !isAttributable || isOnlyApparent || amount < floor)
+    return { ...difference, gain: 0, verdict: 'unclear' };
+  if (gain < 0) return { ...difference, gain, verdict: 'worsened' };
+  return { ...difference, gain, verdict: kind !== 'done' && amount < limit ? 'prevented' : 'improved' };
 }
 
 function measure(outcome: Outcome, own: ForkPeriod, without: ForkPeriod, isKnownCost: boolean) {

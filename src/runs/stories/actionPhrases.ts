@@ -10,14 +10,13 @@ import { formatCommand, formatTarget } from '#engine/simulation/scenarios/format
 import { formatParameterValue } from '#engine/simulation/scenarios/formatParameter.ts';
 import { getJobNoun } from '#engine/simulation/scenarios/names.ts';
 import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
-import type { Move } from '../forks/help/moves.ts';
 import type { Action } from './actions.ts';
 import type { Replays } from './replays.ts';
 
 /* A story says what happened to the system, and not who did it. */
 
-/** An action as the subject of a sentence, "killing the leader", and as an event, "the leader crashed". */
-type Phrases = readonly [subject: string, event: string];
+/** An action as the subject of a sentence, "killing the leader", and as an event, "server 2, the leader, crashed". A headline may need a plainer event. */
+type Phrases = readonly [subject: string, event: string, plainEvent?: string];
 
 const COMMANDS: { readonly [verb: string]: Phrases } = {
   crash: ['killing {target}', '{process} crashed'],
@@ -25,24 +24,24 @@ const COMMANDS: { readonly [verb: string]: Phrases } = {
   stop: ['shutting down {target}', '{process} shut down'],
   terminate: ['stopping {target}', '{process} was told to stop'],
   pause: ['freezing {target}', '{process} froze{duration}'],
-  resume: ['waking {target}', '{process} woke up, unaware that it had been frozen'],
+  resume: ['waking {target}', '{process} woke up, unaware that it had been frozen', '{target} woke up'],
   slow: ['slowing down {target}', '{process} became {factor} times slower{duration}'],
   unslow: ['restoring the speed of {target}', '{process} returned to normal speed'],
   skew: ['changing the clock of {target}', 'the clock of {target} changed'],
   wipeDisk: ['wiping the disk of {target}', 'the disk of {target} was wiped'],
   hangDisk: ['hanging the disk of {target}', 'the disk of {target} hung{duration}'],
   freeDisk: ['repairing the disk of {target}', 'the disk of {target} recovered'],
-  partition: ['cutting off {side}', 'a network partition cut off {side}'],
+  partition: ['cutting off {side}', 'a network partition cut off {side}', 'the network cut off {side}'],
   heal: ['repairing the network', 'the network recovered'],
   cut: ['cutting the link between {from} and {to}', 'the link between {from} and {to} broke'],
   cuts: ['cutting several links', 'several links broke'],
   slowLink: ['slowing down the link between {from} and {to}', 'the link between {from} and {to} slowed down'],
   mend: ['repairing the link between {from} and {to}', 'the link between {from} and {to} recovered'],
   drop: ['losing {message}', 'the network lost {message}'],
-  awaitedDrop: ['losing {message}', 'the network was set to lose {message}'],
+  awaitedDrop: ['losing {message}', 'the network was set to lose {message}', 'the network lost {message}'],
   delay: ['delaying {message}', '{message} was delayed'],
-  outage: ['the outage', 'an outage began'],
-  recover: ['ending the outage', 'the outage ended'],
+  outage: ['the outage', 'the photo store went down'],
+  recover: ['ending the outage', 'the photo store came back'],
   redrive: ['the redrive', 'the dead letters went back to the queue'],
   redriveOne: ['the redrive of job {item}', 'job {item} went from the dead-letter queue back to the queue'],
   redriveSlowly: ['the redrive', 'the dead letters began to go back to the queue'],
@@ -68,9 +67,14 @@ function findSettingPhrases(
   const removed = listAdded(before[parameter], value);
   if (parameter === 'poisonItems')
     return added.length > 0
-      ? [`poisoning ${name(noun, added)}`, `${name(noun, added)} became a poison message`]
+      ? [`poisoning ${name(noun, added)}`, `${name(noun, added)} became a poison message`, `a bad ${noun} arrived`]
       : undefined;
-  if (added.length > 0) return [`breaking ${name('worker', added)}`, `${name('worker', added)} broke`];
+  if (added.length > 0)
+    return [
+      `breaking ${name('worker', added)}`,
+      `${name('worker', added)} broke`,
+      `${name('worker', added)} began to fail every job`,
+    ];
   if (removed.length === 0) return undefined;
   return [`repairing ${name('worker', removed)}`, `${name('worker', removed)} recovered`];
 }
@@ -153,8 +157,27 @@ function getPhrases(replays: Replays, action: Action): Phrases {
     if (members.length === 1 && members[0] === leader) return 'the leader';
     return members.length > 0 ? formatProcesses(members, name) : 'part of the network';
   }
-  const [subject, event] = templates.map((template) => template.replace(/\{(\w+)\}/g, (_, field) => fill(field)));
-  return [subject!, event!];
+  const [subject, event, plainEvent = event.replace('{process}', '{target}')] = templates;
+  const expand = (template: string) => template.replace(/\{(\w+)\}/g, (_, field) => fill(field));
+  return [expand(subject), expand(event), expand(plainEvent)];
+}
+
+/** "the leader crashed". */
+export function getBriefEvent(replays: Replays, action: Action): string {
+  const [, event, plainEvent] = getPhrases(replays, action);
+  return plainEvent ?? event;
+}
+
+/** The kinds of process that an action hits. */
+export function listHitKinds(replays: Replays, action: Action): readonly string[] {
+  const { from, to } = action.entries.at(-1)!;
+  const view = replays.viewBefore(action.atMicros);
+  return [findTarget(replays, action), from, to].flatMap((address) => view.process(String(address))?.kind ?? []);
+}
+
+export function hitsLeader(replays: Replays, action: Action): boolean {
+  const target = findTarget(replays, action);
+  return target !== undefined && target === findLeader(replays, replays.viewBefore(action.atMicros));
 }
 
 /** "At 9 s, worker 2 broke." */
@@ -193,7 +216,7 @@ export function nameAction(replays: Replays, action: Action): string {
 }
 
 /** An option goes by its label if that makes sense alone: "“Load shedding”", but "“Lease: 1 s”". */
-function nameSetting(setting: FixSetting): string {
+export function nameSetting(setting: FixSetting): string {
   const { row, option } = setting;
   const { label, subject } = option;
   const isName =
@@ -209,25 +232,31 @@ export function nameFix(replays: Replays, action: Action): string {
   return row && option ? nameSetting({ row, option }) : nameAction(replays, action);
 }
 
-export const nameMove = ({ setting, name }: Move): string => (setting ? nameSetting(setting) : `“${name}”`);
-
 const MAX_NAMES_LENGTH = 70;
 const MAX_PAIR_LENGTH = 100;
 
 /** "killing the leader twice", "killing worker 1 and worker 2". Undefined if that would fill a headline. */
 export function findNames(replays: Replays, actions: readonly Action[]): string | undefined {
   if (actions.length <= 1) return actions[0] && nameAction(replays, actions[0]);
-  const all = actions.map((action) => getPhrases(replays, action)[0]);
-  const phrases = [...new Set(all)].map((phrase) => {
-    const count = all.filter((other) => other === phrase).length;
-    return count === 1 ? phrase : `${phrase} ${count === 2 ? 'twice' : `${count} times`}`;
-  });
+  const phrases = countRepeats(actions.map((action) => getPhrases(replays, action)[0]));
   const verb = /^(killing|freezing|slowing down|losing) /.exec(phrases[0]!)?.[0];
   const isShared = verb !== undefined && phrases.every((phrase) => phrase.startsWith(verb));
   const names = isShared ? verb + formatList(phrases.map((phrase) => phrase.slice(verb.length))) : formatList(phrases);
   return names.length <= (actions.length > 2 ? MAX_NAMES_LENGTH : MAX_PAIR_LENGTH) || phrases.length === 1
     ? names
     : undefined;
+}
+
+/** "the leader crashed twice". Undefined if they would fill a headline. */
+export function findEvents(replays: Replays, actions: readonly Action[]): readonly string[] | undefined {
+  const events = countRepeats(actions.map((action) => getBriefEvent(replays, action)));
+  return events.length === 1 || (events.length === 2 && events.join().length <= MAX_PAIR_LENGTH) ? events : undefined;
+}
+
+function countRepeats(phrases: readonly string[]): readonly string[] {
+  return [...Map.groupBy(phrases, (phrase) => phrase)].map(([phrase, { length }]) =>
+    length === 1 ? phrase : `${phrase} ${length === 2 ? 'twice' : `${length} times`}`,
+  );
 }
 
 /** Their names, or else their number. */

@@ -1,25 +1,27 @@
 import { formatMoment } from '#common/format/clock.ts';
-import { capitalize, formatList, getFirstSentence, joinLabel, uncapitalize } from '#common/utils/text.ts';
+import { capitalize, formatList, getFirstSentence, joinLabel } from '#common/utils/text.ts';
 import { formatOutcome } from '#worlds/common/picture/outcome.ts';
-import { findKnownCost } from '../forks/help/describeHelp.ts';
+import { getExplanations } from '#worlds/registry/explanations.ts';
 import { viewingToMicros } from '../playback/playground.ts';
-import { findNames, nameAction, nameActions, nameFix, nameMove } from './actionPhrases.ts';
+import { findNames, nameAction, nameActions, nameFix } from './actionPhrases.ts';
 import type { Action } from './actions.ts';
+import type { Attempt } from './attempts.ts';
+import { type FixEffect, helps } from './effects.ts';
+import type { Cure } from './failure.ts';
 import {
   describeAmount,
   describeContrast,
-  describeDisplacement,
   describeHarm,
   formatOther,
   getFigureTitle,
   joinSentences,
 } from './figurePhrases.ts';
 import type { Findings, HarmFindings } from './findings.ts';
-import { type Attempt, type Cure, hasHelped } from './fixes.ts';
+import { labelCure } from './help.ts';
 import { LEAD_IN_MS, type Replay, type Replays } from './replays.ts';
 import type { Bar, Comparison } from './story.ts';
 
-const POSTPONED = 'The fix mostly postpones the problem until after the end of the run.';
+const MAX_CURES = 3;
 
 /** A bar, with the replay that it measures. */
 export type ReplayBar = Omit<Bar, 'amount' | 'figure'> & { readonly replay: Replay };
@@ -49,9 +51,15 @@ export function listBars(replays: Replays, findings: Findings): readonly ReplayB
     { ...actual, note: isCleared ? `At the end, the run had ${describeAmount(outcome, end)}.` : undefined },
     ...listFaultBars(replays, findings),
     ...findings.attempts.map((attempt) => toAttemptBar(replays, attempt)),
-    ...findings.cures.map((cure) => toCureBar(replays, cure, troubleMicros)),
-    ...(findings.falseCure ? [toFalseCureBar(findings.falseCure)] : []),
+    ...selectCures(findings).map((cure) => toCureBar(replays, cure, troubleMicros)),
   ];
+}
+
+/** Those that help, or else one that lowers the figure without helping. */
+function selectCures({ failure }: HarmFindings): readonly Cure[] {
+  const cures = failure?.cures ?? [];
+  if (cures.some(helps)) return cures.filter(helps).slice(0, MAX_CURES);
+  return cures.filter(({ verdict }) => verdict === 'postponed' || verdict === 'moved').slice(0, 1);
 }
 
 const labelWithout = (replays: Replays, actions: readonly Action[]): string =>
@@ -82,61 +90,49 @@ function listFaultBars(replays: Replays, { outcome, cause, shares }: HarmFinding
   }));
 }
 
-const toAttemptBar = (replays: Replays, attempt: Attempt): ReplayBar => ({
-  kind: 'withoutFix',
-  label: `Without ${nameFix(replays, attempt.action)}`,
-  replay: attempt.replay,
-  note: describeHiddenEffect(attempt),
-});
-
-/** What a tried fix did that its bar doesn't show. */
-function describeHiddenEffect(attempt: Attempt): string | undefined {
-  if (attempt.verdict === 'cleared') {
-    const { outcome, amount, other } = attempt.evidence;
-    return `That run ends with ${describeAmount(outcome, other)} instead of ${formatOther(outcome, amount)}.`;
-  }
-  if ('evidence' in attempt) return `But ${describeDisplacement(attempt.evidence)}.`;
-  if (attempt.verdict === 'postponed') return POSTPONED;
-  const relief = attempt.verdict === 'worsened' ? attempt.relief : undefined;
-  if (relief) return `But that run has ${describeHarm(relief.outcome, relief.other)}.`;
-  return attempt.cost && `With it, the run has ${describeContrast(attempt.cost)}.`;
+function toAttemptBar(replays: Replays, attempt: Attempt): ReplayBar {
+  const { action, replay, verdict, relief, cost } = attempt;
+  const tradeOff =
+    verdict === 'worsened' && relief && `But that run has ${describeHarm(relief.outcome, relief.other)}.`;
+  const note =
+    tradeOff || describeHiddenEffect(replays, attempt) || (cost && `With it, the run has ${describeContrast(cost)}.`);
+  return { kind: 'withoutFix', label: `Without ${nameFix(replays, action)}`, replay, note };
 }
 
-const toFalseCureBar = (cure: Cure): ReplayBar => ({
-  kind: 'falseCure',
-  label: `With ${nameMove(cure.move)} from the start`,
-  replay: cure.replay,
-  note:
-    'evidence' in cure
-      ? `That mostly ${cure.verdict === 'moved' ? 'moves' : 'postpones'} the problem, and ${describeDisplacement(cure.evidence)}.`
-      : POSTPONED,
-});
+/** What a fix does that its bar doesn't show. */
+function describeHiddenEffect(replays: Replays, { verdict, horizon, evidence }: FixEffect): string | undefined {
+  const { outcome, amount, other, movedTo } = evidence;
+  const figures = `${describeAmount(outcome, amount)} instead of ${formatOther(outcome, other)}`;
+  if (movedTo) return `The fix only moves the problem, because it brings ${describeContrast(movedTo)}.`;
+  if (verdict === 'postponed') return 'The fix mostly postpones the problem until after the end of the run.';
+  if (horizon === 'end') return `With the fix, the run ends with ${figures}.`;
+  if (horizon === 'ahead') return `Another ${formatMoment(replays.aheadMicros)} later, the fix leaves ${figures}.`;
+  return horizon === 'repaired'
+    ? `If the fault ends at ${formatMoment(replays.endMicros)}, the fix leaves ${figures}.`
+    : undefined;
+}
 
 function toCureBar(replays: Replays, cure: Cure, troubleMicros: number): ReplayBar {
-  const { move, replay, cost } = cure;
+  const { fix, replay, cost } = cure;
   const { run, fixMicros } = replays;
-  const known = move.slider ? `more ${uncapitalize(move.slider.label)} to pay for.` : findKnownCost(move, run.world.id);
-  const purpose = move.setting?.option.purpose ?? move.slider?.purpose;
-  const price = cost ? `${describeContrast(cost)}.` : known;
-  const ending =
-    cure.verdict === 'cleared' && `The run ends with ${describeAmount(cure.evidence.outcome, cure.evidence.amount)}.`;
+  const label = `With ${labelCure(replays, cure)} from the start`;
+  if (!helps(cure)) return { kind: 'falseCure', label, replay, note: describeHiddenEffect(replays, cure) };
+  const { name, phrase = name, price } = getExplanations(run.world.id).fixTexts[fix.id]!;
+  const toldCost = cost ? `${describeContrast(cost)}.` : getFirstSentence(price).replaceAll('`', '');
+  const trial = {
+    script: replay.script,
+    rowId: fix.setting?.row.id,
+    atMicros: fixMicros,
+    watchMicros: Math.max(fixMicros, troubleMicros - viewingToMicros(run.scenario, LEAD_IN_MS)),
+  };
   return {
     kind: 'cure',
-    label: `With ${nameMove(move)} from the start`,
+    label,
+    fixId: fix.id,
     replay,
-    note: joinSentences(
-      purpose && getFirstSentence(purpose),
-      ending,
-      cure.verdict === 'pending' && `Its gain would show in the next ${formatMoment(replays.aheadMicros)}.`,
-      price && joinLabel('The cost', price),
-    ),
-    trial: {
-      script: replay.script,
-      rowId: move.setting?.row.id,
-      atMicros: fixMicros,
-      watchMicros: Math.max(fixMicros, troubleMicros - viewingToMicros(run.scenario, LEAD_IN_MS)),
-      fixIds: move.setting?.option.fixIds ?? [],
-    },
+    note: joinSentences(`${phrase}.`, describeHiddenEffect(replays, cure), joinLabel('The cost', toldCost)),
+    // *Try it* edits only the script.
+    ...(replay.parameters === run.scenario.parameters && { trial }),
   };
 }
 
@@ -154,19 +150,16 @@ export function compareReplays(replays: Replays, findings: Findings): Comparison
 }
 
 /** What has no bar, and why. */
-function describeOmissions(
-  replays: Replays,
-  { bystanders, attempts, cures, falseCure, tried, isComplete }: HarmFindings,
-) {
+function describeOmissions(replays: Replays, findings: HarmFindings) {
+  const { bystanders, attempts, failure } = findings;
   const names = findNames(replays, bystanders) ?? `the ${bystanders.length} other faults`;
-  const controls = tried
-    .filter((move) => move !== falseCure?.move)
-    .map(({ setting, slider }) => `“${(setting?.row ?? slider)!.label}”`);
-  const isHelpless = cures.length === 0 && !attempts.some(hasHelped) && controls.length > 0;
+  const shown = selectCures(findings);
+  const useless = failure?.cures.filter((cure) => !shown.includes(cure)) ?? [];
+  const isHelpless = !shown.some(helps) && !attempts.some(helps) && useless.length > 0;
   return joinSentences(
     bystanders.length > 0 && `${capitalize(names)} made little or no difference to this figure.`,
     isHelpless &&
-      `We also tried ${formatList([...new Set(controls)])} from the start. None of that clearly lowers this figure.`,
-    !isComplete && 'This run is too long for us to replay it with every fix.',
+      `We also tried ${formatList(useless.map((cure) => labelCure(replays, cure)))} from the start. None of that clearly lowers this figure.`,
+    failure && failure.untried.length > 0 && 'This run is too long for us to replay it with every fix.',
   );
 }

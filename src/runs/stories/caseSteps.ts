@@ -1,6 +1,6 @@
 import { maxOf } from '#common/utils/math.ts';
 import { listCaseSteps } from '#engine/narration/caseSteps.ts';
-import type { Question, WhySubject } from '#engine/narration/why.ts';
+import type { Question } from '#engine/narration/why.ts';
 import { splitTimeLinks } from '#engine/narration/wording.ts';
 import { microsToMs } from '#engine/simulation/kernel/time.ts';
 import type { Micros } from '#engine/simulation/kernel/types.ts';
@@ -8,23 +8,20 @@ import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { explain } from '../analysis/explain.ts';
 import { viewingToMicros } from '../playback/playground.ts';
 import type { Action } from './actions.ts';
+import { helps } from './effects.ts';
 import type { HarmFindings } from './findings.ts';
-import { hasHelped } from './fixes.ts';
+import { isLevel } from './harms.ts';
 import type { Replays } from './replays.ts';
 import type { StoryStep } from './story.ts';
 import { toStorySteps } from './storySteps.ts';
-import { isLevel } from './thresholds.ts';
 
 /** One example of a harm, as *Why?* traces it. */
 export type Case = {
   readonly question: string | undefined;
   readonly steps: readonly StoryStep[];
-  readonly about: WhySubject;
   readonly askedMicros: Micros;
   /** The actions that its steps already tell. */
   readonly told: readonly Action[];
-  /** The parameters that its steps name as deciding. */
-  readonly parameters: readonly string[];
 };
 
 /** How many cases are traced, to find one that the cause explains. */
@@ -56,7 +53,7 @@ export function askWhy(
 ): Case {
   const { run, actions } = replays;
   const { world, playground } = run;
-  const { about, meter } = subject;
+  const { meter } = subject;
   const scenario = { ...run.scenario, script };
   const question = { ...subject, atMicros: askedMicros, knownMicros: askedMicros, prefersLatest: true };
   const [answer] = explain(scenario, world, question);
@@ -72,10 +69,8 @@ export function askWhy(
   return {
     question: meter && meter.kind !== 'case' ? undefined : answer?.question,
     steps,
-    about,
     askedMicros,
     told: actions.filter(isTold),
-    parameters: answer?.steps.flatMap(({ settings = [] }) => settings.map(({ parameter }) => parameter)) ?? [],
   };
 }
 
@@ -85,7 +80,7 @@ function listMoments(replays: Replays, { outcome, cause, attempts, repairs }: Ha
   const { series, amount, peakMicros } = replays.measure(outcome, actual);
   if (isLevel(outcome)) {
     // A level can peak just after a fix or a repair has removed its cause.
-    const remedies = [...attempts.filter(hasHelped).map(({ action }) => action), ...repairs];
+    const remedies = [...attempts.filter(helps).map(({ action }) => action), ...repairs];
     const fix = remedies.filter(({ atMicros }) => atMicros <= peakMicros).sort((a, b) => b.atMicros - a.atMicros)[0];
     const index = fix ? times.indexOf(fix.atMicros - 1) : -1;
     return [index >= 0 && series[index]! >= Math.max(outcome.limit!, amount / 2) ? times[index]! : peakMicros];

@@ -1,7 +1,8 @@
 import type { Outcome } from '#worlds/common/picture/outcome.ts';
+import { isClearlySmaller } from '../forks/comparison.ts';
 import type { Action } from './actions.ts';
+import { isTrouble } from './harms.ts';
 import type { Replay, Replays } from './replays.ts';
-import { isAlmostNone, isClearlySmaller, isTrouble } from './thresholds.ts';
 
 /** What the replays show about a harm's cause. */
 export type Cause =
@@ -26,6 +27,8 @@ const MAX_SHARES = 3;
 const NEGLIGIBLE_SHARE = 0.1;
 /** The part of the budget that is kept for the fixes. */
 const RESERVED_SHARE = 0.4;
+
+const isAlmostNone = (rest: number, amount: number): boolean => rest <= NEGLIGIBLE_SHARE * amount;
 
 /** An action of a lower rank is put back first, so that the blame goes to the higher one if either would do. */
 function getSuspicion({ kind, slider, row }: Action): number {
@@ -109,7 +112,7 @@ export function findCause(replays: Replays, outcome: Outcome, absent: readonly A
     (action) =>
       action.kind !== 'repair' &&
       singles.get(action) !== undefined &&
-      (actions.includes(action) || (isNeeded(action) && isClearlySmaller(outcome, getRest(action), amount, 2))),
+      (actions.includes(action) || (isNeeded(action) && isClearlySmaller(outcome, getRest(action), amount, false))),
   );
   const shares = mattering
     .sort((a, b) => Number(actions.includes(b)) - Number(actions.includes(a)) || getRest(a) - getRest(b))

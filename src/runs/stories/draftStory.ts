@@ -1,72 +1,117 @@
 import { uncapitalize } from '#common/utils/text.ts';
-import { getRowParameters } from '#engine/simulation/scenarios/fixRows.ts';
 import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
 import { withTerms } from '#engine/simulation/scenarios/worldTerms.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { getPlaygrounds } from '#worlds/registry/setups.ts';
 import { getWorld } from '#worlds/registry/worlds.ts';
+import { describeFailure } from '../analysis/fixes/diagnose.ts';
 import { selectPlayground } from '../playback/selectPlayground.ts';
-import { describeAction } from './actionPhrases.ts';
-import { listActions } from './actions.ts';
+import { describeAction, listHitKinds } from './actionPhrases.ts';
+import { type Action, listActions } from './actions.ts';
+import { describeFailedAttempt } from './attemptPhrases.ts';
 import { compareReplays } from './bars.ts';
 import { askWhy, type Case, traceCase } from './caseSteps.ts';
-import { type Findings, type HarmFindings, investigate } from './findings.ts';
-import type { Cure } from './fixes.ts';
-import { findMeaning } from './meanings.ts';
+import { drawChart } from './chart.ts';
+import { getChartTitle } from './figurePhrases.ts';
+import { type Findings, investigate, isFailover } from './findings.ts';
+import { isLevel } from './harms.ts';
+import { describeHelp } from './help.ts';
 import { listHiddenParts } from './parts.ts';
+import { getSystemSentence } from './plainWords.ts';
 import { Replays } from './replays.ts';
+import { planSecondAct } from './secondAct.ts';
 import { listSteps } from './steps.ts';
 import type { Still, Story, StoryStep } from './story.ts';
 import type { StoryRequest } from './storyRequest.ts';
 import { summarize } from './summary.ts';
-import { isLevel } from './thresholds.ts';
+
+/** Gets the share of the work that is done, as far as that can be estimated. */
+export type ProgressListener = (share: number) => void;
 
 /** Plays the run once. It throws an `EventLimitError` if that takes too many events. */
-export function openReplays({ scenario, endMicros, isOngoing }: StoryRequest): Replays {
+export function openReplays({ scenario, endMicros, isOngoing }: StoryRequest, onProgress?: ProgressListener): Replays {
   const world = withTerms(getWorld(scenario.world)!, scenario);
   const run = { scenario, world, playground: selectPlayground(getPlaygrounds(scenario.world), scenario) };
-  return new Replays(run, listActions(run), endMicros, isOngoing);
+  return new Replays(run, listActions(run), endMicros, isOngoing, onProgress);
 }
 
 /** Finds the facts of a playground's run, and words them. The same request always gives the same story. */
-export function draftStory(request: StoryRequest): Story {
-  const replays = openReplays(request);
+export function draftStory(request: StoryRequest, onProgress?: ProgressListener): Story {
+  const replays = openReplays(request, onProgress);
   return tellStory(replays, investigate(replays, request.outcomeId));
 }
 
-export function tellStory(replays: Replays, found: Findings): Story {
-  const { world, playground, scenario } = replays.run;
-  const example = traceExample(replays, found);
-  const findings = found.kind === 'harm' ? { ...found, cures: orderCures(replays, found, example!) } : found;
+export function tellStory(replays: Replays, findings: Findings): Story {
+  const { world } = replays.run;
+  const example = traceExample(replays, findings);
   const steps = listSteps(replays, findings, example);
-  const { headline, emphasis, detail, fix } = summarize(replays, findings);
+  const { headline, emphasis, detail, why } = summarize(replays, findings);
   const { title, bars, note } = compareReplays(replays, findings);
+  const failure = findings.kind === 'survival' ? undefined : findings.failure;
+  const chart = findings.kind !== 'survival' && failure ? drawChart(replays, findings) : undefined;
+  // *Why?* has the run itself to try a fix on.
+  const secondAct = replays.isOngoing ? undefined : planSecondAct(replays, findings);
   const reword = <Text extends string | undefined>(text: Text) => (text && applyTerms(world, text)) as Text;
+  const rewordLabel = <Item extends { readonly label: string }>(item: Item) => ({ ...item, label: reword(item.label) });
+  const rewordStep = <Step extends StoryStep>(step: Step) => ({ ...step, text: reword(step.text) });
   return {
-    kind: getKind(findings),
+    kind: getKind(replays, findings),
     outcomeId: findings.outcome.id,
+    harms: listSubjects(replays, findings).map(rewordLabel),
+    system: reword(describeSystem(replays, findings)),
     headline: reword(headline),
     emphasis: reword(emphasis),
     detail: reword(detail),
-    why: undefined,
-    help: reword(fix),
-    harms: [findings, ...findings.otherHarms].map(({ outcome }) => ({
-      outcomeId: outcome.id,
-      label: reword(outcome.label),
-    })),
-    meaning: reword(findings.kind === 'survival' ? undefined : findMeaning(findings.outcome)),
-    system: playground.matchesSummary(scenario.parameters) ? reword(playground.summary) : '',
+    failure: failure && describeFailure(failure.match, replays.run),
+    why: reword(why),
+    help: reword(describeHelp(replays, findings)),
+    failedAttempt: reword(describeFailedAttempt(replays, findings)),
+    chart: chart && {
+      ...chart,
+      title: reword(chart.title),
+      description: reword(chart.description),
+      lines: chart.lines.map(rewordLabel),
+      marks: chart.marks.map(rewordLabel),
+    },
+    secondAct: secondAct && {
+      ...secondAct,
+      fixName: reword(secondAct.fixName),
+      title: reword(secondAct.title),
+      steps: secondAct.steps.map(rewordStep),
+    },
     still: findStill(replays, findings, steps, example),
-    hiddenParts: listHiddenParts(world, [headline, detail, ...steps.map(({ text }) => text)]),
+    hiddenParts: listHiddenParts(world, [
+      headline,
+      detail,
+      why,
+      ...[...steps, ...(secondAct?.steps ?? [])].map(({ text }) => text),
+    ]),
     question: getQuestion(replays, findings, example),
-    example: example && { about: example.about, knownMicros: example.askedMicros },
-    steps: steps.map((step) => ({ ...step, text: reword(step.text) })),
+    steps: steps.map(rewordStep),
     comparison: {
       title: reword(title),
-      bars: bars.map((bar) => ({ ...bar, label: reword(bar.label), note: reword(bar.note) })),
+      bars: bars.map((bar) => ({ ...rewordLabel(bar), note: reword(bar.note) })),
       note: reword(note),
     },
     actions: replays.allActions.map((action) => reword(describeAction(replays, action))),
   };
+}
+
+/** In the meters' order, so that an author's choice doesn't move the others. */
+function listSubjects(replays: Replays, findings: Findings): Story['harms'] {
+  const isSubject = (outcome: Outcome) =>
+    findings.harms.some((harm) => harm.outcome === outcome) ||
+    (findings.kind === 'prevention' && findings.outcome === outcome);
+  return replays.run.playground.outcomes
+    .filter(isSubject)
+    .map((outcome) => ({ outcomeId: outcome.id, label: getChartTitle(replays, outcome) }));
+}
+
+function describeSystem(replays: Replays, findings: Findings): string {
+  const { playground, scenario } = replays.run;
+  const blamed: readonly Action[] = findings.kind === 'survival' ? findings.faults : findings.cause.actions;
+  const kinds = blamed.flatMap((action) => listHitKinds(replays, action));
+  return playground.matchesSummary(scenario.parameters) ? getSystemSentence(replays.run, kinds) : '';
 }
 
 function traceExample(replays: Replays, findings: Findings): Case | undefined {
@@ -85,17 +130,8 @@ function getQuestion(replays: Replays, { kind, outcome }: Findings, example: Cas
   return isOneOfMany ? `One example: ${uncapitalize(example.question)}` : example.question;
 }
 
-/** Of two fixes that do equally well, the one whose setting the steps blame comes first. */
-function orderCures(replays: Replays, { outcome, cures }: HarmFindings, { parameters }: Case): readonly Cure[] {
-  const getAmount = ({ replay }: Cure) => replays.measure(outcome, replay).amount;
-  const isBlamed = ({ move: { setting } }: Cure) =>
-    Number(setting !== undefined && getRowParameters(setting.row).some((name) => parameters.includes(name)));
-  return cures.toSorted((a, b) =>
-    getAmount(a) === getAmount(b) && !a.cost && !b.cost ? isBlamed(b) - isBlamed(a) : 0,
-  );
-}
-
-function getKind(findings: Findings): Story['kind'] {
+function getKind(replays: Replays, findings: Findings): Story['kind'] {
+  if (findings.kind === 'harm' && isFailover(replays, findings)) return 'failover';
   if (findings.kind !== 'survival') return findings.kind;
   if (findings.violation) return 'violation';
   if (findings.faults.length === 0) return 'calm';

@@ -1,10 +1,12 @@
-import { capitalize, formatList } from '#common/utils/text.ts';
+import { formatCounted } from '#common/format/format.ts';
+import { capitalize } from '#common/utils/text.ts';
 import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { formatOutcome } from '#worlds/common/picture/outcome.ts';
+import type { Difference } from '../forks/comparison.ts';
 import { describeFigure, getOutcomeName } from '../playback/scoreboard.ts';
-import type { Harm } from './findings.ts';
-import type { Contrast } from './fixes.ts';
-import { isHarm, isLevel } from './thresholds.ts';
+import { isHarm, isLevel } from './harms.ts';
+import { findHarmWords } from './plainWords.ts';
+import type { Replays } from './replays.ts';
 
 /** A figure at one moment: "3 duplicates", "no duplicates", "a wait of 3 s". */
 export const describeAmount = (outcome: Outcome, amount: number): string =>
@@ -17,19 +19,27 @@ export function describeHarm(outcome: Outcome, amount: number): string {
   return `a peak backlog of ${describeFigure(outcome, amount)}`;
 }
 
-export const describeHarms = (harms: readonly Harm[]): string =>
-  formatList(harms.map(({ outcome, amount }) => describeHarm(outcome, amount)));
+/** A harm as an event, in everyday words: "11 jobs were lost", or if it `isSmall`, "only 2 jobs were lost". */
+export function tellHarm({ run }: Replays, outcome: Outcome, amount: number, isSmall = false): string {
+  const words = findHarmWords(run, outcome);
+  if (words === undefined) return `the run had ${describeHarm(outcome, amount)}`;
+  const { event, none, noun = 'job' } = words;
+  if (amount === 0 && none) return none;
+  const figure = outcome.unit ? formatOutcome(outcome, amount) : formatCounted(amount, noun);
+  const subject = amount === 0 ? `no ${noun}s` : `${isSmall ? 'only ' : ''}${figure}`;
+  return event.replace('{}', subject).replace('{were}', amount === 1 ? 'was' : 'were');
+}
+
+export const getChartTitle = ({ run }: Replays, outcome: Outcome): string =>
+  findHarmWords(run, outcome)?.title ?? getFigureTitle(outcome, false);
 
 /** A bare figure after one that has named the outcome. */
 export const formatOther = (outcome: Outcome, amount: number): string =>
   amount === 0 ? 'none' : formatOutcome(outcome, amount);
 
-/** "30 rejected jobs", "8 workers at the end instead of 2". */
-export function describeContrast({ outcome, amount, other, atEnd }: Contrast): string {
-  const isAtEnd = atEnd && (isLevel(outcome) || outcome.describeRemaining !== undefined);
-  const figure = isAtEnd ? `${describeAmount(outcome, amount)} at the end` : describeHarm(outcome, amount);
-  return other === 0 ? figure : `${figure} instead of ${formatOutcome(outcome, other)}`;
-}
+/** "30 rejected jobs", "8 workers instead of 2". */
+export const describeContrast = ({ outcome, amount, other }: Difference): string =>
+  `${describeHarm(outcome, amount)}${other === 0 ? '' : ` instead of ${formatOutcome(outcome, other)}`}`;
 
 /** What the bars measure: "Timeouts", "The longest wait". */
 export function getFigureTitle(outcome: Outcome, isPeak: boolean): string {
@@ -47,22 +57,6 @@ export function nameHarm(outcome: Outcome, amount: number): string {
 export function nameTrouble(outcome: Outcome): string {
   if (!isLevel(outcome)) return getOutcomeName(outcome);
   return outcome.unit ? `long ${outcome.noun}s` : 'a backlog';
-}
-
-/** Why a smaller figure is no gain. */
-export function describeDisplacement(evidence: Contrast): string {
-  const { outcome, amount, other } = evidence;
-  if (outcome.kind !== 'done') return `the fix brings ${describeContrast(evidence)}`;
-  if (amount < other) return `the fix gets less done: ${describeContrast(evidence)}`;
-  return amount === other
-    ? 'the fix gets no more done'
-    : `the fix gets hardly more done: ${describeContrast(evidence)}`;
-}
-
-/** What rises from one figure to another: "the number of timeouts", "the peak backlog", "the downtime". */
-export function nameFigure(outcome: Outcome): string {
-  if (isLevel(outcome)) return outcome.unit ? `the longest ${outcome.noun}` : 'the peak backlog';
-  return `the ${outcome.unit ? '' : 'number of '}${getOutcomeName(outcome)}`;
 }
 
 export const joinSentences = (...sentences: readonly (string | false | undefined)[]): string | undefined =>

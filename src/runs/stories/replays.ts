@@ -8,25 +8,31 @@ import {
 } from '#engine/simulation/kernel/simulation.ts';
 import { microsToMs } from '#engine/simulation/kernel/time.ts';
 import { isKind } from '#engine/simulation/kernel/trace.ts';
-import type { Command, Micros, TraceEntry, WorldView } from '#engine/simulation/kernel/types.ts';
+import type { Command, Micros, Parameters, TraceEntry, WorldView } from '#engine/simulation/kernel/types.ts';
 import { MAX_ANALYSED_EVENTS } from '#engine/simulation/scenarios/eventLimit.ts';
 import { sortedJson } from '#engine/simulation/scenarios/json.ts';
 import { toKernelScript } from '#engine/simulation/scenarios/scenario.ts';
-import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import type { Outcome } from '#worlds/common/picture/outcome.ts';
+import { needsRestart, toCommands } from '../analysis/fixes/changes.ts';
+import { type RunSummary, summarizeRun } from '../analysis/fixes/summary.ts';
 import { recordRunCached } from '../analysis/recordRunCached.ts';
 import { CommandTranslator } from '../forks/counterfactual/commandTranslator.ts';
 import type { Run } from '../forks/gestures.ts';
+import { listMoves } from '../forks/help/moves.ts';
 import { getSampleMicros } from '../playback/alarms.ts';
 import { getEntryMicros } from '../playback/editableScenario.ts';
+import { withLogReplayEnded } from '../playback/logReplay.ts';
 import type { MetricSample } from '../playback/metricSamples.ts';
 import { viewingToMicros } from '../playback/playground.ts';
 import { getOpeningMicros, readFigure, takeSample } from '../playback/scoreboard.ts';
 import { type Action, withPartialRepairs } from './actions.ts';
 
-/** The run with some actions left out, or a fix added. Running its script from the start gives the same figures. */
+/** The run with some actions left out, or a fix added. Running it from the start gives the same figures. */
 export type Replay = {
   readonly omitted: readonly Action[];
+  /** At the start. */
+  readonly parameters: Parameters;
   readonly script: readonly ScenarioEntry[];
   /** The figures count from here. */
   readonly opening: MetricSample;
@@ -36,7 +42,8 @@ export type Replay = {
   readonly last: SimulationSnapshot;
 };
 
-export type LookAhead = Pick<Replay, 'opening' | 'samples'>;
+/** The time after the story's end. */
+export type LookAhead = Pick<Replay, 'parameters' | 'script' | 'opening' | 'samples'>;
 
 /** One meter in one replay. `amount` is the total of a count, and the peak of a level or of cases that can be cleared. */
 export type Figures = {
@@ -59,6 +66,9 @@ const MAX_SAMPLES = 400;
 const EVENT_BUDGET = 180_000;
 /** What reading the meters once costs, in events. */
 const SAMPLE_COST = 4;
+/** A story takes its budget and about this many recordings, after it has played the run once. */
+const USUAL_RECORDINGS = 3;
+const FIRST_PLAY_SHARE = 0.2;
 
 /** Replays one run in several ways, within a budget. */
 export class Replays {
@@ -73,10 +83,13 @@ export class Replays {
   /** What one whole replay costs. */
   readonly cost: number;
   private budget = EVENT_BUDGET;
+  /** All work since the actual run, in events. */
+  private work = 0;
   private readonly cache = new Map<string, Replay | undefined>();
   /** The actual run just before each instant at which a replay can leave it. */
   private readonly snapshots = new Map<Micros, SimulationSnapshot>();
   private readonly lookAheads = new Map<Replay, LookAhead | undefined>();
+  private readonly recoveries = new Map<Replay, LookAhead | undefined>();
   private readonly reader: Simulation;
 
   constructor(
@@ -84,6 +97,7 @@ export class Replays {
     readonly allActions: readonly Action[],
     readonly endMicros: Micros,
     readonly isOngoing = false,
+    private readonly onProgress?: (share: number) => void,
   ) {
     const { scenario } = run;
     this.openingMicros = getOpeningMicros(scenario, endMicros);
@@ -140,20 +154,39 @@ export class Replays {
     return this.cache.get(key);
   }
 
-  withFix(commands: readonly Command[], omitted: readonly Action[]): Replay | undefined {
+  /** A fix holds for the whole run, so it replaces the actions that change its settings. */
+  withFix(changes: Parameters): Replay | undefined {
+    const { world, scenario } = this.run;
+    const omitted = this.actions.filter(({ entries }) => entries.some(({ parameter }) => String(parameter) in changes));
+    if (needsRestart(changes, world)) return this.tryToPlay(omitted, [], { ...scenario.parameters, ...changes });
     const atMs = microsToMs(this.fixMicros);
+    const commands = withLogReplayEnded(toCommands(changes), world, scenario.parameters);
     return this.tryToPlay(
       omitted,
       commands.map((command) => ({ atMs, ...command })),
     );
   }
 
-  /** A replay up to a moment, with its trace and its guarantees. */
-  record(untilMicros: Micros, { script }: Replay = this.actual): RecordedRun {
-    return recordRunCached({ ...this.run.scenario, script, untilMs: microsToMs(untilMicros) }, this.run.world);
+  /** A replay as a scenario that ends at a moment. */
+  toScenario(untilMicros: Micros, { parameters, script }: LookAhead = this.actual): Scenario {
+    return { ...this.run.scenario, parameters, script, untilMs: microsToMs(untilMicros) };
   }
 
-  measure(outcome: Outcome, { opening, samples }: LookAhead): Figures {
+  /** A replay up to a moment, with its trace and its guarantees. */
+  record(untilMicros: Micros, replay: Replay = this.actual): RecordedRun {
+    const recorded = recordRunCached(this.toScenario(untilMicros, replay), this.run.world);
+    this.addWork(replay.last.eventCount);
+    return recorded;
+  }
+
+  /** A replay up to a moment, as the detectors of failures read it. */
+  summarize(untilMicros: Micros, replay: Replay): RunSummary {
+    const summary = summarizeRun(this.toScenario(untilMicros, replay), this.run.world);
+    this.addWork(summary.events);
+    return summary;
+  }
+
+  measure(outcome: Outcome, { opening, samples }: Pick<Replay, 'opening' | 'samples'>): Figures {
     const series = samples.map((to) => readFigure(outcome, { from: opening, to }));
     const end = series.at(-1)!;
     // A count falls if a case turns out well after all, as when a lost job is retried. Then it was no case.
@@ -169,9 +202,26 @@ export class Replays {
     return this.lookAheads.get(replay);
   }
 
-  private playAhead({ opening, last, script }: Replay): LookAhead | undefined {
+  /** Like `lookAhead`, but the faults in force end with the story. Undefined if there are none. */
+  lookAheadRepaired(replay: Replay): LookAhead | undefined {
+    if (this.recoveries.has(replay)) return this.recoveries.get(replay);
+    const simulation = this.simulate(Number.POSITIVE_INFINITY, replay.parameters);
+    simulation.restore(replay.last);
+    const atMs = microsToMs(this.endMicros + 1);
+    const repairs = listMoves(this.run, simulation.view, replay.parameters)
+      .filter(({ kind, fault }) => kind === 'repair' && fault !== undefined)
+      .flatMap(({ commands }) => commands.map((command) => ({ atMs, ...command })));
+    const ahead =
+      repairs.length > 0 ? this.playAhead({ ...replay, script: [...replay.script, ...repairs] }) : undefined;
+    this.recoveries.set(replay, ahead);
+    return ahead;
+  }
+
+  private playAhead({ opening, last, parameters, script }: Replay): LookAhead | undefined {
     const stepMicros = viewingToMicros(this.run.scenario, LOOK_AHEAD_MS / LOOK_AHEAD_SAMPLES);
-    return this.continueFrom(last, this.endMicros + 1, script, (simulation) => ({
+    return this.continueFrom(last, this.endMicros + 1, { parameters, script }, (simulation) => ({
+      parameters,
+      script,
       opening,
       samples: Array.from({ length: LOOK_AHEAD_SAMPLES }, (_, index) =>
         this.sample(simulation, this.endMicros + (index + 1) * stepMicros),
@@ -179,19 +229,30 @@ export class Replays {
     }));
   }
 
-  private simulate(maxEvents: number, options: Pick<SimulationOptions, 'onEntry'> = {}): Simulation {
+  private addWork(events: number): void {
+    this.work += events;
+    const share = Math.min(1, this.work / (EVENT_BUDGET + USUAL_RECORDINGS * this.cost));
+    this.onProgress?.(FIRST_PLAY_SHARE + (1 - FIRST_PLAY_SHARE) * share);
+  }
+
+  private simulate(
+    maxEvents: number,
+    parameters = this.run.scenario.parameters,
+    onEntry?: SimulationOptions['onEntry'],
+  ): Simulation {
     const { world, scenario } = this.run;
-    const { parameters, seed, start } = scenario;
+    const { seed, start } = scenario;
     const script = toKernelScript(scenario, world);
+    const folds = world.metrics;
     return createSimulation({
       world: world.kernel,
       parameters,
       seed,
       start,
       script,
-      folds: world.metrics,
+      folds,
       maxEvents,
-      ...options,
+      ...(onEntry && { onEntry }),
     });
   }
 
@@ -201,8 +262,8 @@ export class Replays {
   }
 
   private playActual(onEntry: (entry: TraceEntry) => void): Replay {
-    const { script } = this.run.scenario;
-    const simulation = this.simulate(MAX_ANALYSED_EVENTS, { onEntry });
+    const { parameters, script } = this.run.scenario;
+    const simulation = this.simulate(MAX_ANALYSED_EVENTS, parameters, onEntry);
     const moments = [this.fixMicros, this.openingMicros + 1, ...script.map(getEntryMicros)];
     const branchTimes = [...new Set(moments)].sort((a, b) => a - b);
     const samples: MetricSample[] = [];
@@ -215,21 +276,22 @@ export class Replays {
     for (const micros of this.times) {
       branchBefore(micros);
       samples.push(this.sample(simulation, micros));
+      this.onProgress?.((FIRST_PLAY_SHARE * samples.length) / this.times.length);
     }
     branchBefore(this.endMicros + 1);
-    return { omitted: [], script, opening: samples[0]!, samples, last: simulation.snapshot() };
+    return { omitted: [], parameters, script, opening: samples[0]!, samples, last: simulation.snapshot() };
   }
 
   /** Plays on from a snapshot, with the world's own random faults. Undefined if the simulation throws. */
   private continueFrom<Result>(
     snapshot: SimulationSnapshot,
     fromMicros: Micros,
-    script: readonly ScenarioEntry[],
+    { parameters, script }: Pick<Replay, 'parameters' | 'script'>,
     play: (simulation: Simulation) => Result,
   ): Result | undefined {
     const { world, scenario } = this.run;
     // A run without its fix can have far more events, as in a retry storm.
-    const simulation = this.simulate(snapshot.eventCount + Math.max(2 * this.cost, EVENT_BUDGET / 4));
+    const simulation = this.simulate(snapshot.eventCount + Math.max(2 * this.cost, EVENT_BUDGET / 4), parameters);
     const ahead = toKernelScript({ ...scenario, script }, world).filter(({ atMicros }) => atMicros >= fromMicros);
     simulation.restore({ ...snapshot, scriptIndex: 0 }, ahead);
     try {
@@ -238,13 +300,21 @@ export class Replays {
       return undefined;
     } finally {
       this.budget -= simulation.eventCount - snapshot.eventCount;
+      this.addWork(simulation.eventCount - snapshot.eventCount);
     }
   }
 
-  private tryToPlay(omitted: readonly Action[], added: readonly ScenarioEntry[]): Replay | undefined {
+  /** It branches off the actual run at its first difference, which other `parameters` make at the start. */
+  private tryToPlay(
+    omitted: readonly Action[],
+    added: readonly ScenarioEntry[],
+    parameters = this.actual.parameters,
+  ): Replay | undefined {
     if (this.spareCount < 1) return undefined;
     const left = new Set(omitted.flatMap(({ entries }) => entries));
-    const fromMicros = Math.min(...[...left, ...added].map(getEntryMicros));
+    const isRestart = parameters !== this.actual.parameters;
+    const fromMicros = isRestart ? 0 : Math.min(...[...left, ...added].map(getEntryMicros));
+    const snapshot = isRestart ? this.simulate(0, parameters).snapshot() : this.snapshots.get(fromMicros)!;
     const entries = [...added, ...this.run.scenario.script.filter((entry) => !left.has(entry))].sort(
       (a, b) => a.atMs - b.atMs,
     );
@@ -255,7 +325,7 @@ export class Replays {
     const times = this.times.slice(samples.length);
     const translator = new CommandTranslator(this.run.world.kernel);
     this.budget -= SAMPLE_COST * times.length;
-    return this.continueFrom(this.snapshots.get(fromMicros)!, fromMicros, [], (simulation) => {
+    return this.continueFrom(snapshot, fromMicros, { parameters, script: [] }, (simulation) => {
       for (const micros of times) {
         while (pending[0] !== undefined && getEntryMicros(pending[0]) <= micros) {
           const entry = pending.shift()!;
@@ -269,7 +339,7 @@ export class Replays {
         }
         samples.push(this.sample(simulation, micros));
       }
-      return { omitted, script, opening: samples[0]!, samples, last: simulation.snapshot() };
+      return { omitted, parameters, script, opening: samples[0]!, samples, last: simulation.snapshot() };
     });
   }
 }

@@ -11,10 +11,10 @@ import { askAtMeter, type Case } from './caseSteps.ts';
 import { describeAmount, describeHarm, joinSentences, nameHarm, nameTrouble } from './figurePhrases.ts';
 import type { Findings, HarmFindings, PreventionFindings } from './findings.ts';
 import { traceFixAtWork } from './fixAtWork.ts';
+import { isLevel, isTrouble } from './harms.ts';
 import type { Replays } from './replays.ts';
 import type { StoryStep } from './story.ts';
 import { explainSurvival } from './survival.ts';
-import { isLevel, isTrouble } from './thresholds.ts';
 
 const MAX_STEPS = 5;
 const SAME_MOMENT_FACTOR = 0.3;
@@ -46,7 +46,7 @@ export function listSteps(replays: Replays, findings: Findings, example: Case | 
     !findings.isSlowed &&
     !findings.harmAhead &&
     !findings.violation;
-  const survival = isUnharmed ? explainSurvival(replays, findings.faults) : undefined;
+  const survival = isUnharmed ? explainSurvival(replays, findings) : undefined;
   const steps: StoryStep[] = [
     ...faults.map((action) => toStep('action', action, describeAction(replays, action))),
     ...fixes.map((action) => toStep('fix', action, describeFix(replays, action, findings))),
@@ -163,7 +163,7 @@ function getEnding(replays: Replays, findings: Findings): StoryStep {
   const leader = findLeader(replays, view);
   const faults = listRepairs(view, world, playground.harmRules).map(({ fault }) => fault);
   const cleared =
-    findings.kind === 'harm' ? findings.attempts.flatMap((fix) => (fix.verdict === 'cleared' ? fix.evidence : [])) : [];
+    findings.kind === 'harm' ? findings.attempts.flatMap((fix) => (fix.horizon === 'end' ? fix.evidence : [])) : [];
   const meters = new Set([outcome, ...[...otherHarms, ...cleared].map((other) => other.outcome)]);
   // “No duplicates and 3 timeouts” could deny both.
   const getEnd = (meter: Outcome) => replays.measure(meter, actual).end;

@@ -1,6 +1,6 @@
-import type { WhySubject } from '#engine/narration/why.ts';
+import type { NamedFailure } from '#engine/narration/fix.ts';
 import type { Micros } from '#engine/simulation/kernel/types.ts';
-import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 
 /** A moment of the run, and a text that names what the picture highlights there. */
 export type Still = { readonly atMicros: Micros; readonly subject: string };
@@ -21,8 +21,6 @@ export type FixTrial = {
   readonly rowId: string | undefined;
   /** Shortly before the trouble. */
   readonly watchMicros: Micros;
-  /** The fixes of the world's catalogue that it is a form of. */
-  readonly fixIds: readonly string[];
 };
 
 /** One replay. Only a `cure` is green. A `falseCure` only postpones or moves the harm. */
@@ -32,6 +30,8 @@ export type Bar = {
   readonly amount: number;
   readonly figure: string;
   readonly note?: string | undefined;
+  /** For a cure: its id in the world's catalogue. */
+  readonly fixId?: string;
   readonly trial?: FixTrial;
 };
 
@@ -42,24 +42,69 @@ export type Comparison = {
   readonly note: string | undefined;
 };
 
+export type ChartLine = {
+  /** A `cost` is another harm, in the run with the fix. */
+  readonly kind: 'actual' | 'withFix' | 'withoutFix' | 'cost';
+  readonly label: string;
+  /** At the chart's `times`. */
+  readonly values: readonly number[];
+  /** The total or the peak. */
+  readonly figure: string;
+  /** Set for downtime, which is drawn as these periods. */
+  readonly gaps?: readonly { readonly fromMicros: Micros; readonly toMicros: Micros }[];
+};
+
+export type ChartMark = {
+  readonly kind: 'fault' | 'repair' | 'fix';
+  readonly atMicros: Micros;
+  readonly label: string;
+};
+
+/** One harm over time. The actual run's line comes first. */
+export type Chart = {
+  readonly title: string;
+  readonly shape: 'total' | 'level';
+  readonly times: readonly Micros[];
+  readonly lines: readonly ChartLine[];
+  readonly marks: readonly ChartMark[];
+  /** The text alternative. */
+  readonly description: string;
+};
+
+/** The decisive moments of the run with the fix. */
+export type SecondAct = {
+  /** As it stands after "with": "health checks". */
+  readonly fixName: string;
+  /** What the figures measure. */
+  readonly title: string;
+  readonly scenario: Scenario;
+  /** Each has the figure so far, and that of the run without the fix. */
+  readonly steps: readonly (StoryStep & { readonly figure: string; readonly otherFigure: string })[];
+};
+
 /** A story as plain data, so that a worker can draft it. */
 export type Story = {
-  readonly kind: 'harm' | 'violation' | 'prevention' | 'slowdown' | 'survival' | 'calm';
+  readonly kind: 'harm' | 'violation' | 'prevention' | 'failover' | 'slowdown' | 'survival' | 'calm';
   /** The meter that the story is about. */
   readonly outcomeId: string;
   readonly headline: string;
   /** The part of the headline that names the harm, or its absence. */
   readonly emphasis: string;
-  /** A second harm, or why the system survived. */
+  /** A second cause, or a harm that is as bad. */
   readonly detail: string | undefined;
+  /** The named failure that accounts for most of the harm. */
+  readonly failure: NamedFailure | undefined;
   /** The mechanism. */
   readonly why: string | undefined;
   /** What the fix does, its name, its result and its cost. */
   readonly help: string | undefined;
-  /** The meters that this run's story could be about, the worst first. */
+  /** The meters that this run's story could be about. */
   readonly harms: readonly { readonly outcomeId: string; readonly label: string }[];
-  /** What the harm is. */
-  readonly meaning: string | undefined;
+  /** What came of a fix that the run has, if it didn't help. */
+  readonly failedAttempt: string | undefined;
+  /** Undefined unless the story has a harm and its mechanism. */
+  readonly chart: Chart | undefined;
+  readonly secondAct: SecondAct | undefined;
   /** What the system is. */
   readonly system: string;
   /** The summary's picture. */
@@ -68,8 +113,6 @@ export type Story = {
   readonly hiddenParts: readonly string[];
   /** The question that the `case` steps answer. */
   readonly question: string | undefined;
-  /** The case that those steps trace, and the moment by which it had happened. */
-  readonly example: { readonly about: WhySubject; readonly knownMicros: Micros } | undefined;
   /** In time order. Where a step tells several things, each has a line. */
   readonly steps: readonly StoryStep[];
   readonly comparison: Comparison;
@@ -77,4 +120,4 @@ export type Story = {
   readonly actions: readonly string[];
 };
 
-export const isGoodNews = ({ kind }: Story): boolean => kind === 'prevention' || kind === 'survival' || kind === 'calm';
+export const isGoodNews = ({ kind }: Story): boolean => ['prevention', 'failover', 'survival', 'calm'].includes(kind);

@@ -1,26 +1,29 @@
 import { formatMoment } from '#common/format/clock.ts';
-import { capitalize, formatList } from '#common/utils/text.ts';
+import { capitalize } from '#common/utils/text.ts';
 import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
 import { toKernelScript } from '#engine/simulation/scenarios/scenario.ts';
 import { formatOutcome } from '#worlds/common/picture/outcome.ts';
-import { findNames, nameAction, nameActions, nameFix } from './actionPhrases.ts';
+import { WEIGHTS } from '../playback/scoreboard.ts';
+import { findEvents, hitsLeader, nameActions } from './actionPhrases.ts';
+import type { Action } from './actions.ts';
+import { helps } from './effects.ts';
+import { describeAmount, formatOther, joinSentences, nameTrouble, tellHarm } from './figurePhrases.ts';
 import {
-  describeAmount,
-  describeHarm,
-  describeHarms,
-  formatOther,
-  joinSentences,
-  nameFigure,
-  nameTrouble,
-} from './figurePhrases.ts';
-import type { Findings, Harm, HarmFindings, PreventionFindings, SurvivalFindings } from './findings.ts';
-import { describeCost, describeFixes, findToldCost } from './fixPhrases.ts';
+  type Findings,
+  type HarmFindings,
+  isFailover,
+  type PreventionFindings,
+  type SurvivalFindings,
+} from './findings.ts';
+import { getSeverity, isGrave, isTrouble, type MeasuredHarm } from './harms.ts';
 import type { Replays } from './replays.ts';
 import type { Story } from './story.ts';
 import { explainSurvival } from './survival.ts';
-import { isClearlySmaller, isLevel } from './thresholds.ts';
 
-type Summary = Pick<Story, 'headline' | 'emphasis' | 'detail'> & { readonly fix: string | undefined };
+type Summary = Pick<Story, 'headline' | 'emphasis' | 'detail' | 'why'>;
+
+/** A harm that is less than this share as severe waits for the later screens. */
+const MIN_TOLD_SEVERITY_SHARE = 0.5;
 
 /** It claims no more than the findings hold. */
 export function summarize(replays: Replays, findings: Findings): Summary {
@@ -28,7 +31,7 @@ export function summarize(replays: Replays, findings: Findings): Summary {
   if (findings.kind === 'survival' && violation) {
     const emphasis = `violated the guarantee “${violation.title}”`;
     const detail = withDisplayNames(replays.run.world, violation.because);
-    return { headline: `This run ${emphasis}.`, emphasis, detail, fix: undefined };
+    return { headline: `This run ${emphasis}.`, emphasis, detail, why: undefined };
   }
   if (findings.kind === 'survival') return summarizeSurvival(replays, findings);
   const summary = findings.kind === 'harm' ? summarizeHarm(replays, findings) : summarizePrevention(replays, findings);
@@ -36,82 +39,92 @@ export function summarize(replays: Replays, findings: Findings): Summary {
   return { ...summary, detail: joinSentences(summary.detail, violated) };
 }
 
+/** "Worker 1 crashed, and 11 jobs were lost." */
+function writeHeadline(
+  replays: Replays,
+  actions: readonly Action[],
+  conjunction: 'and' | 'but',
+  result: string,
+): string {
+  if (actions.length === 0) return `${capitalize(result)}.`;
+  const events = findEvents(replays, actions);
+  if (events === undefined)
+    return `${conjunction === 'and' ? 'After' : 'Despite'} ${nameActions(replays, actions)}, ${result}.`;
+  return `${capitalize(events.join(conjunction === 'and' ? ', ' : ' and '))}, ${conjunction} ${result}.`;
+}
+
 function summarizeHarm(replays: Replays, findings: HarmFindings): Summary {
-  const otherHarms = findings.otherHarms.filter(({ outcome }) => outcome !== findToldCost(findings)?.outcome);
+  const { outcome, cause, failure, hasRecovered, violation } = findings;
+  const { amount } = replays.measure(outcome, replays.actual);
+  const why = failure?.match.explanation;
+  if (isFailover(replays, findings)) {
+    const duration = formatOutcome(outcome, amount);
+    const isElected = cause.actions.length === 1 && hitsLeader(replays, cause.actions[0]!);
+    const emphasis = isElected ? `the others elected a new one in ${duration}` : `a leader was back in ${duration}`;
+    return {
+      headline: writeHeadline(replays, cause.actions, 'and', emphasis),
+      emphasis,
+      detail: 'Nothing was lost.',
+      why,
+    };
+  }
+  const emphasis = tellHarm(replays, outcome, amount);
   return {
-    ...writeHeadline(replays, findings),
+    headline: writeHeadline(replays, cause.actions, 'and', emphasis),
+    emphasis: cause.actions.length > 0 ? emphasis : capitalize(emphasis),
     detail: joinSentences(
-      describeLargestShare(replays, findings),
       describeBaseline(replays, findings),
-      findings.hasRecovered && !findings.violation && 'The system recovered, and nothing was lost.',
-      describeOtherHarms(replays, findings, otherHarms),
+      hasRecovered && !violation && 'The system recovered, and nothing was lost.',
+      describeOtherHarms(replays, findings, { outcome, amount }),
     ),
-    fix: describeFixes(replays, findings),
+    why,
   };
 }
 
-function writeHeadline(replays: Replays, { outcome, cause }: HarmFindings): Pick<Summary, 'headline' | 'emphasis'> {
-  const { amount } = replays.measure(outcome, replays.actual);
-  const harm = describeHarm(outcome, amount);
-  if (cause.kind === 'setup' || cause.kind === 'unknown') return { headline: `This run had ${harm}.`, emphasis: harm };
-  const names = capitalize(nameActions(replays, cause.actions));
-  const verb = findNames(replays, cause.actions) ? 'caused' : 'added up to';
-  if (cause.kind === 'caused') return { headline: `${names} ${verb} ${harm}.`, emphasis: harm };
-  const isBacklog = isLevel(outcome) && outcome.unit === undefined;
-  const emphasis = isBacklog ? describeAmount(outcome, amount) : formatOutcome(outcome, amount);
-  const rest = formatOutcome(outcome, replays.measure(outcome, cause.replay).amount);
-  return { headline: `${names} increased ${nameFigure(outcome)} from ${rest} to ${emphasis}.`, emphasis };
-}
-
-/** For a headline that only counts the faults. */
-function describeLargestShare(
-  replays: Replays,
-  { outcome, cause, shares: [largest] }: HarmFindings,
-): string | undefined {
-  if (largest === undefined || findNames(replays, cause.actions) !== undefined) return undefined;
-  const rest = replays.measure(outcome, largest.replay).amount;
-  if (!isClearlySmaller(outcome, rest, replays.measure(outcome, replays.actual).amount)) return undefined;
-  return `Without ${nameAction(replays, largest.action)}, there would have been ${describeHarm(outcome, rest)}.`;
-}
-
-/** For a harm that the setup has anyway. */
+/** For a harm that the run would have had anyway, wholly or in part. */
 function describeBaseline(replays: Replays, { outcome, cause }: HarmFindings): string | undefined {
-  if (cause.kind !== 'setup') return undefined;
-  const { replay } = cause;
   const { world, scenario } = replays.run;
   if (toKernelScript(scenario, world).length === 0) return 'Nothing was changed while it ran.';
-  if (replay.omitted.length === 0) return undefined;
-  const figure = describeHarm(outcome, replays.measure(outcome, replay).amount);
-  return `Even without ${nameActions(replays, replay.omitted)}, there would have been ${figure}.`;
+  if (cause.replay === undefined || cause.replay.omitted.length === 0 || cause.kind === 'caused') return undefined;
+  const { amount } = replays.measure(outcome, cause.replay);
+  const without = cause.kind === 'setup' ? nameActions(replays, cause.replay.omitted) : 'that';
+  return isTrouble(outcome, amount)
+    ? `Even in a replay without ${without}, ${tellHarm(replays, outcome, amount)}.`
+    : undefined;
 }
 
-function describeOtherHarms(replays: Replays, findings: Findings, harms: readonly Harm[]): string | undefined {
-  const [first, ...others] = harms;
-  if (first === undefined) return undefined;
-  const { otherCause, otherHarms, kind } = findings;
-  const names = otherCause && first === otherHarms[0] ? findNames(replays, otherCause.actions) : undefined;
-  const also = kind === 'prevention' ? 'still' : 'also';
-  if (names === undefined) return `The run ${also} had ${describeHarms(harms)}.`;
-  const rest = others.length > 0 && `The run also had ${describeHarms(others)}.`;
-  return joinSentences(`${capitalize(names)} ${also} led to ${describeHarms([first])}.`, rest);
+function isAsBad(harm: MeasuredHarm, told: MeasuredHarm): boolean {
+  const [weight, toldWeight] = [WEIGHTS[harm.outcome.kind], WEIGHTS[told.outcome.kind]];
+  if (weight > toldWeight) return true;
+  const isOfLikeKind = weight === toldWeight || isGrave(harm.outcome);
+  return isOfLikeKind && getSeverity(harm) >= MIN_TOLD_SEVERITY_SHARE * getSeverity(told);
+}
+
+/** A second cause, and the harms that are about as bad as the told one. */
+function describeOtherHarms(replays: Replays, findings: Findings, told: MeasuredHarm | undefined): string | undefined {
+  const { otherCause, otherHarms } = findings;
+  const events = otherCause && findEvents(replays, otherCause.actions);
+  const [caused] = events ? otherHarms : [];
+  // *What helps* tells the cost of the run's own fix.
+  const cost = findings.kind === 'harm' ? findings.attempts.find(helps)?.cost : undefined;
+  const others = otherHarms.filter((harm) => harm !== caused && harm.outcome !== cost?.outcome);
+  const tell = ({ outcome, amount }: MeasuredHarm) => tellHarm(replays, outcome, amount);
+  const rest = others.filter((harm) => told === undefined || isAsBad(harm, told)).map(tell);
+  return joinSentences(
+    caused && `Separately, ${events!.join(', ')}, and ${tell(caused)}.`,
+    rest.length > 0 && `${told ? 'Also' : 'Still'}, ${rest.join(', and ')}.`,
+  );
 }
 
 function summarizePrevention(replays: Replays, findings: PreventionFindings): Summary {
-  const { outcome, fixes, replay, cause, otherHarms } = findings;
-  const names = [...new Set(fixes.map((fix) => nameFix(replays, fix)))];
-  const faults = cause.actions.length > 0 ? findNames(replays, cause.actions) : undefined;
-  const emphasis = `no ${nameTrouble(outcome).replace(/^a /, '')}`;
-  const subject = faults ? `${capitalize(faults)} caused` : 'This run had';
-  const without = describeHarm(outcome, replays.measure(outcome, replay).amount);
-  const added =
-    fixes.length === 1
-      ? `The fix was added at ${formatMoment(fixes[0]!.atMicros)}. Without it,`
-      : 'Without those fixes,';
+  const { outcome, cause, failure } = findings;
+  const emphasis = tellHarm(replays, outcome, 0);
+  const explanation = failure?.match.explanation;
   return {
-    headline: `${subject} ${emphasis}, thanks to ${names.length > 2 ? `${names.length} fixes` : formatList(names)}.`,
-    emphasis,
-    detail: describeOtherHarms(replays, findings, otherHarms),
-    fix: joinSentences(`${added} there would have been ${without}.`, describeCost(findings)),
+    headline: writeHeadline(replays, cause.actions, 'but', emphasis),
+    emphasis: cause.actions.length > 0 ? emphasis : capitalize(emphasis),
+    detail: describeOtherHarms(replays, findings, undefined),
+    why: explanation && `The run had a fix. Here’s what happened in a replay without it. ${explanation}`,
   };
 }
 
@@ -126,21 +139,18 @@ function summarizeSurvival(replays: Replays, findings: SurvivalFindings): Summar
       headline: 'Nothing went wrong in this run.',
       emphasis: 'Nothing went wrong',
       detail: joinSentences(`It had ${done}.`, warning),
-      fix: undefined,
+      why: undefined,
     };
-  const names = nameActions(replays, faults);
-  const other = replay && formatOther(outcome, replays.measure(outcome, replay).amount);
-  if (isSlowed)
+  const why = explainSurvival(replays, findings)?.text;
+  if (isSlowed) {
+    const other = formatOther(outcome, replays.measure(outcome, replay!).amount);
     return {
-      headline: `After ${names}, the run had ${done} instead of ${other}.`,
+      headline: writeHeadline(replays, faults, 'and', `the run had ${done} instead of ${other}`),
       emphasis: done,
-      detail: joinSentences('No other meter shows any trouble so far.', warning),
-      fix: undefined,
+      detail: joinSentences('Nothing has failed so far.', warning),
+      why,
     };
-  return {
-    headline: `${harmAhead ? 'So far, the system has' : 'The system'} survived ${names}.`,
-    emphasis: 'survived',
-    detail: warning ?? explainSurvival(replays, faults)?.text,
-    fix: undefined,
-  };
+  }
+  const emphasis = harmAhead ? 'the system has coped so far' : 'the system kept working';
+  return { headline: writeHeadline(replays, faults, 'but', emphasis), emphasis, detail: warning, why };
 }

@@ -5,7 +5,7 @@ import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
 import type { WorldView } from '#engine/simulation/kernel/types.ts';
 import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
 import { findLeader, findTarget } from './actionPhrases.ts';
-import type { Action } from './actions.ts';
+import type { SurvivalFindings } from './findings.ts';
 import type { Replays } from './replays.ts';
 import type { Still } from './story.ts';
 
@@ -19,7 +19,8 @@ const CAPACITY_SLIDERS = ['load', 'raft-load', 'job-time', 'workers', 'consumers
  * Why a run without a harm could cope with its faults, as far as its state right after the last one shows that. Each
  * reason is a fact about that state, together with the fact that every meter stayed normal.
  */
-export function explainSurvival(replays: Replays, faults: readonly Action[]): Survival | undefined {
+export function explainSurvival(replays: Replays, { faults, isSlowed }: SurvivalFindings): Survival | undefined {
+  if (isSlowed) return undefined;
   const { world } = replays.run;
   const last = faults.at(-1)!;
   const leaderBefore = findLeader(replays, replays.viewBefore(faults[0]!.atMicros));

@@ -7,7 +7,7 @@ import { BACKLOG, OUTCOMES, PARKED, TWICE, type Values } from '../../support/pla
 import { endingAt, toTrial } from './trials.ts';
 
 const choose = (option: Partial<FixOption>): Intent => ({
-  chosen: [{ id: '', label: '', values: {}, ...option }],
+  chosen: [option],
   replaced: [],
   isConfounded: false,
 });

@@ -58,7 +58,7 @@ it('inserts an earlier fix before the actions that follow it, and Undo takes it 
 
 it.each([16_500, 18_000, 25_000])('offers no timeout that only delays a duplicate past the end, at %i ms', (endMs) => {
   const player = openLink(`#/play?s=sandbox-queue&r=3&do=crash:worker-1@11500.001&t=${endMs}&e=6`);
-  expect(askStory(player).cures.map(({ trial }) => trial!.fixIds)).toEqual([[expect.stringMatching(/idempot/)]]);
+  expect(askStory(player).cures.map(({ fixId }) => [fixId])).toEqual([[expect.stringMatching(/idempot/)]]);
 });
 
 it('doesn’t offer to take a fix away, even if more gets done without it', () => {

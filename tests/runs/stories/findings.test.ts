@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { findCause } from '#runs/stories/causes.ts';
 import { openReplays } from '#runs/stories/draftStory.ts';
+import { investigate, type SurvivalFindings } from '#runs/stories/findings.ts';
 import { explainSurvival } from '#runs/stories/survival.ts';
 import { SHARED_LINKS } from '../../support/sharedLinks.ts';
 import { requestLink } from './support.ts';
@@ -21,5 +22,7 @@ test.each([
 
 test('a survival is credited to the workers that still run', () => {
   const replays = openReplays(requestLink('#/play?s=sandbox-retries&r=7&do=crash:worker-2@3000&t=6000&e=7'));
-  expect(explainSurvival(replays, replays.actions)?.subject).toBe('worker 1, worker 3, worker 4');
+  expect(explainSurvival(replays, investigate(replays) as SurvivalFindings)?.subject).toBe(
+    'worker 1, worker 3, worker 4',
+  );
 });

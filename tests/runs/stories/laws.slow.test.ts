@@ -2,11 +2,15 @@ import { expect, it } from 'vitest';
 import { splitTimeLinks } from '#engine/narration/wording.ts';
 import { writeLink } from '#engine/simulation/scenarios/link.ts';
 import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { getHarms, summarizeRun } from '#runs/analysis/fixes/summary.ts';
+import { toEvidence } from '#runs/analysis/fixes/toEvidence.ts';
 import { startRun } from '#runs/analysis/run.ts';
 import { viewingToMicros } from '#runs/playback/playground.ts';
 import { getOpeningMicros, readFigure, takeSample } from '#runs/playback/scoreboard.ts';
 import { listBars } from '#runs/stories/bars.ts';
 import { openReplays, tellStory } from '#runs/stories/draftStory.ts';
+import { helps } from '#runs/stories/effects.ts';
+import type { FailureFindings } from '#runs/stories/failure.ts';
 import { investigate } from '#runs/stories/findings.ts';
 import type { Replay, Replays } from '#runs/stories/replays.ts';
 import type { StoryRequest } from '#runs/stories/storyRequest.ts';
@@ -17,11 +21,15 @@ import { SETUP_IDS } from '../../support/playground/driver.ts';
 import { requestRandomRun } from './support.ts';
 
 const SEEDS = [1, 2, 3, 4, 5, 6];
+const MAX_SEARCHED_FAULTS = 3;
 
 /** Runs a script from the start, without any code of the stories. */
-function replayAfresh({ run, endMicros, times }: Replays, script: readonly ScenarioEntry[]) {
+function replayAfresh(
+  { run, endMicros, times }: Replays,
+  { parameters, script }: Pick<Replay, 'parameters' | 'script'>,
+) {
   const { world, scenario, playground } = run;
-  const simulation = startRun({ ...scenario, script }, { ...world, checkers: [] });
+  const simulation = startRun({ ...scenario, parameters, script }, { ...world, checkers: [] });
   const sampleAt = (micros: number) => {
     simulation.runUntil(micros);
     return takeSample(world, playground.outcomes, simulation);
@@ -35,8 +43,10 @@ function replayAfresh({ run, endMicros, times }: Replays, script: readonly Scena
   return (outcome: Outcome) => {
     const figures = samples.map((to) => readFigure(outcome, { from, to }));
     const end = figures.at(-1)!;
-    const amount = outcome.limit !== undefined || outcome.describeRemaining ? Math.max(...figures) : end;
-    return { amount, end, ahead: ahead.map((to) => readFigure(outcome, { from, to })) };
+    const later = ahead.map((to) => readFigure(outcome, { from, to }));
+    const isPeak = outcome.limit !== undefined || outcome.describeRemaining;
+    const [amount, final] = [figures, [...figures, ...later]].map((all) => (isPeak ? Math.max(...all) : all.at(-1)!));
+    return { amount: amount!, end, figures, ahead: later, final: final! };
   };
 }
 
@@ -60,8 +70,8 @@ function checkStory(request: StoryRequest): void {
   const story = tellStory(replays, findings);
   const { outcome } = findings;
   const { outcomes } = replays.run.playground;
-  const afresh = (replay: Replay) => replayAfresh(replays, replay.script);
-  const actual = replayAfresh(replays, request.scenario.script);
+  const afresh = (replay: Replay) => replayAfresh(replays, replay);
+  const actual = replayAfresh(replays, request.scenario);
   const own = actual(outcome);
   const limit = outcome.limit ?? 1;
 
@@ -109,23 +119,73 @@ function checkStory(request: StoryRequest): void {
   expect(story.headline).toContain(formatOutcome(outcome, own.amount));
   const hasMore = Math.max(...own.ahead) >= (outcome.limit ?? own.end + Number.EPSILON * 1e6);
   expect(findings.continues, 'only a look ahead says that trouble has ended').toBe(hasMore);
-  for (const fix of [...findings.attempts, ...findings.cures]) {
-    const [fixed, unfixed] = 'move' in fix ? [afresh(fix.replay), actual] : [actual, afresh(fix.replay)];
-    const [withFix, withoutFix] = [fixed(outcome).amount, unfixed(outcome).amount];
-    if (['prevented', 'reduced', 'postponed', 'moved'].includes(fix.verdict))
-      expect(withFix).toBeLessThanOrEqual(0.8 * withoutFix);
-    if (fix.verdict === 'prevented') expect(withFix).toBeLessThan(limit);
-    if (fix.verdict === 'worsened') expect(withFix).toBeGreaterThan(withoutFix);
-    if (fix.verdict === 'pending')
-      expect(fixed(outcome).ahead.at(-1)).toBeLessThanOrEqual(0.8 * unfixed(outcome).ahead.at(-1)!);
-    if (fix.verdict === 'late') expect(withFix).toBe(withoutFix);
-    for (const contrast of ['evidence' in fix ? fix.evidence : undefined, fix.cost].filter(
-      (found) => found !== undefined,
-    )) {
-      const key = contrast.atEnd ? 'end' : 'amount';
-      expect([contrast.amount, contrast.other]).toEqual([fixed(contrast.outcome)[key], unfixed(contrast.outcome)[key]]);
-    }
+  const cures = findings.failure?.cures ?? [];
+  for (const fix of [...findings.attempts, ...cures]) {
+    const { verdict, horizon, evidence, cost } = fix;
+    const pair = 'fix' in fix ? [fix.replay, replays.actual] : [replays.actual, fix.replay];
+    const measure = (meter: Outcome, key: 'amount' | 'end' | 'final') =>
+      pair.map((replay) => afresh(replay)(meter)[key]);
+    const [withFix, withoutFix] =
+      horizon === 'repaired'
+        ? pair.map((replay) => replayAfresh(replays, replays.lookAheadRepaired(replay)!)(outcome).final)
+        : measure(evidence.outcome, ({ total: 'amount', end: 'end', ahead: 'final' } as const)[horizon]);
+    expect([evidence.amount, evidence.other]).toEqual([withFix, withoutFix]);
+    if (verdict === 'worsened') expect(withFix).toBeGreaterThan(withoutFix!);
+    else if (verdict !== 'unclear') expect(withFix).toBeLessThanOrEqual(0.8 * withoutFix!);
+    if (verdict === 'prevented') expect(withFix).toBeLessThan(limit);
+    if ('isLate' in fix && fix.isLate) expect(withFix).toBe(withoutFix);
+    if (cost) expect([cost.amount, cost.other]).toEqual(measure(cost.outcome, 'amount'));
   }
+
+  expect(story.why !== undefined).toBe(findings.failure !== undefined);
+  if (findings.failure) checkExplanation(replays, outcome, findings.failure);
+  if (story.chart) expect(story.chart.lines[0]!.values).toEqual(own.figures);
+  const cure = cures.find(helps);
+  if (cure && story.secondAct) {
+    expect(story.chart!.lines[1]!.values).toEqual(afresh(cure.replay)(outcome).figures);
+    const { scenario, steps } = story.secondAct;
+    const key = ({ total: 'amount', end: 'end', ahead: 'final', repaired: 'final' } as const)[cure.horizon];
+    expect(steps.at(-1)!.figure).toBe(formatOutcome(outcome, replayAfresh(replays, scenario)(outcome)[key]));
+    expect(steps.map(({ atMicros }) => atMicros)).toEqual(steps.map(({ atMicros }) => atMicros).sort((a, b) => a - b));
+  }
+}
+
+/**
+ * A failure accounts for most of a harm only if it goes where the harm goes. So if some of the faults do more than half of
+ * the harm without the others, the failure must be in at least one such run that can't spare another fault.
+ */
+function checkExplanation(replays: Replays, outcome: Outcome, { match, harm }: FailureFindings): void {
+  const faults = replays.actions.filter(({ kind }) => kind === 'fault');
+  if (faults.length > MAX_SEARCHED_FAULTS) return;
+  const { amount } = replayAfresh(replays, replays.run.scenario)(outcome);
+  const subsets = Array.from({ length: 2 ** faults.length }, (_, bits) =>
+    faults.filter((_, index) => bits & (1 << index)),
+  );
+  const fresh = openReplays({ scenario: replays.run.scenario, endMicros: replays.endMicros });
+  const keepingMost = subsets.flatMap((omitted) => {
+    const replay = fresh.without(omitted.map((action) => fresh.actions[replays.actions.indexOf(action)]!));
+    const figures = replay && replayAfresh(replays, replay)(outcome);
+    const keepsMost = figures && figures.amount > amount / 2 && figures.amount >= (outcome.limit ?? 1);
+    return keepsMost ? { omitted, replay, figures } : [];
+  });
+  const smallest = keepingMost.filter(
+    ({ omitted }) =>
+      !keepingMost.some(
+        (other) =>
+          other.omitted.length === omitted.length + 1 && omitted.every((fault) => other.omitted.includes(fault)),
+      ),
+  );
+  const hasFailure = ({ replay, figures }: (typeof smallest)[number]) => {
+    const isPeak = outcome.limit !== undefined || figures.end < figures.amount;
+    const untilMicros = isPeak ? replays.times[figures.figures.indexOf(figures.amount)]! : replays.endMicros;
+    const run = summarizeRun(replays.toScenario(untilMicros, replay), replays.run.world);
+    const harms = getHarms(run.world, run.scenario).filter(
+      ({ id }) => id === harm.id || match.failure.harms.includes(id),
+    );
+    return harms.some(({ id }) => match.failure.detect(toEvidence(run), id) !== undefined);
+  };
+  if (smallest[0]!.omitted.length > 0)
+    expect(smallest.some(hasFailure), `${match.failure.id} stays with the harm`).toBe(true);
 }
 
 function checkRun(request: StoryRequest): void {

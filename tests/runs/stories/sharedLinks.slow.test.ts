@@ -1,9 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import type { Difference } from '#runs/forks/comparison.ts';
 import { describeAction } from '#runs/stories/actionPhrases.ts';
 import type { Action } from '#runs/stories/actions.ts';
+import type { Attempt } from '#runs/stories/attempts.ts';
 import { openReplays, tellStory } from '#runs/stories/draftStory.ts';
+import { helps } from '#runs/stories/effects.ts';
+import type { Cure } from '#runs/stories/failure.ts';
 import { investigate } from '#runs/stories/findings.ts';
-import type { Attempt, Contrast, Cure } from '#runs/stories/fixes.ts';
 import type { Replay } from '#runs/stories/replays.ts';
 import { SHARED_LINKS } from '../../support/sharedLinks.ts';
 import { requestLink } from './support.ts';
@@ -14,15 +17,17 @@ function find(link: string) {
   const findings = investigate(replays);
   const getAmount = (replay: Replay) => replays.measure(findings.outcome, replay).amount;
   const name = ({ entries }: Action) => entries.at(-1)!.parameter ?? entries.at(-1)!.do;
-  const toList = (contrast: Contrast | undefined) =>
+  const toList = (contrast: Difference | undefined) =>
     contrast && [contrast.outcome.id, Math.round(contrast.amount), Math.round(contrast.other)];
   function toFix(fix: Attempt | Cure) {
-    const { row, option } = ('move' in fix ? fix.move.setting : fix.action) ?? {};
-    const evidence = toList('evidence' in fix ? fix.evidence : undefined);
+    const { row, option } = ('fix' in fix ? fix.fix.setting : fix.action) ?? {};
+    const evidence = toList(fix.evidence);
     return {
       id: option?.id,
       row: row?.label,
       verdict: fix.verdict,
+      horizon: fix.horizon,
+      isLate: 'isLate' in fix && fix.isLate,
       amount: getAmount(fix.replay),
       evidence,
       cost: toList(fix.cost),
@@ -40,8 +45,7 @@ function find(link: string) {
     shares: Object.fromEntries(shares.map((share) => [name(share.action), getAmount(share.replay)])),
     others: Object.fromEntries(findings.otherHarms.map(({ outcome, amount }) => [outcome.id, amount])),
     attempt: harm?.attempts.map(toFix)[0],
-    cures: harm?.cures.map(toFix),
-    falseCure: harm?.falseCure && toFix(harm.falseCure),
+    cures: harm && (harm.failure?.cures ?? []).filter(helps).map(toFix),
     continues: harm?.continues,
     hasRecovered: harm?.hasRecovered,
     story: tellStory(replays, findings),
@@ -52,28 +56,32 @@ function find(link: string) {
 it.each<[keyof typeof SHARED_LINKS, object]>([
   [
     'claim-timeout',
-    { outcome: 'forgotten', causes: ['crash'], attempt: { verdict: 'cleared', evidence: ['forgotten', 0, 1] } },
+    {
+      outcome: 'forgotten',
+      causes: ['crash'],
+      attempt: { verdict: 'improved', horizon: 'end', evidence: ['forgotten', 0, 1] },
+    },
   ],
-  ['breaker', { amount: 14, attempt: { verdict: 'reduced', amount: 27 }, continues: true }],
+  ['breaker', { amount: 14, attempt: { verdict: 'improved', amount: 27 }, continues: true }],
   ['slow-consumer', { outcome: 'lag', amount: 13, claim: 'raised', causes: ['slow'], rest: 7 }],
   [
     'backoff-postpones',
     {
       amount: 10,
-      cures: [],
-      falseCure: { id: 'backoff', verdict: 'postponed', amount: 5, evidence: ['completions', 44, 48] },
+      cures: [{ id: 'backoff', horizon: 'repaired', amount: 5 }],
     },
   ],
   [
     'late-autoscaling',
     {
       attempt: {
-        verdict: 'cleared',
+        verdict: 'improved',
+        horizon: 'end',
         evidence: ['oldestWaitMs', expect.closeTo(1_000, -2), expect.closeTo(18_700, -2)],
       },
     },
   ],
-  ['late-session', { amount: 2, attempt: { verdict: 'late', amount: 2 } }],
+  ['late-session', { amount: 2, attempt: { isLate: true, amount: 2 } }],
   ['two-workers', { amount: 89, claim: 'caused', causes: ['workers'], attempt: { verdict: 'unclear', amount: 89 } }],
   ['lossy-election', { outcome: 'jobsDoneTwice', amount: 18, others: { openJobs: 49 } }],
   ['outbox', { outcome: 'forgotten', amount: 1, causes: ['crash'], cures: [{ id: 'outbox', amount: 0 }] }],
@@ -140,7 +148,7 @@ it('is about the overload, and not about the rejections of its fix', () => {
   const found = play('overload', 'set:arrivalRatePerSecond=8@8000,set:openJobsLimit=8@14000', 50);
   expect(found).toMatchObject({
     outcome: 'gaveUp',
-    attempt: { verdict: 'reduced', cost: ['turnedAway', expect.any(Number), 0] },
+    attempt: { verdict: 'improved', cost: ['turnedAway', expect.any(Number), 0] },
   });
 });
 

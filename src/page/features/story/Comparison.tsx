@@ -11,7 +11,6 @@ import { createLink, isTooLongForLink } from '../../state/links.ts';
 import { to } from '../../state/route.ts';
 import { LinkButton } from '../../ui/index.ts';
 import { keepNumbersAttached } from '../screens/screenParts.ts';
-import { useTroubleshootPage } from '../session/analysis/useTroubleshootPage.ts';
 import { Bars } from './Bars.tsx';
 import type { OpenedStory } from './openedStory.ts';
 import styles from './Story.module.css';
@@ -22,6 +21,7 @@ type Props = { readonly opened: OpenedStory; readonly story: Story; readonly lin
 
 /** A story's last screen, which is always computed. */
 export function Comparison({ opened: { request, view }, story, linkProps }: Props) {
+  const { failure, failedAttempt } = story;
   return (
     <>
       <h2 className={styles.headline}>{story.comparison.title}</h2>
@@ -30,31 +30,26 @@ export function Comparison({ opened: { request, view }, story, linkProps }: Prop
       </p>
       <Bars
         story={story}
-        renderActions={(trial, labelId) => (
-          <FixLinks {...{ request, view, trial, labelId, linkProps }} example={story.example!} />
-        )}
+        renderActions={(trial, labelId) => <FixLinks {...{ request, view, trial, labelId, linkProps }} />}
       />
+      {failedAttempt && <p>{keepNumbersAttached(failedAttempt)}</p>}
+      <p>
+        <a href={failure?.pageId ? getPageAddress(failure.pageId) : to.failures(request.scenario.world)} {...linkProps}>
+          {failure?.pageId ? `Troubleshoot: ${failure.name}` : 'Troubleshoot'}
+        </a>
+      </p>
       <Actions actions={story.actions} />
     </>
   );
 }
 
 type FixLinksProps = Pick<OpenedStory, 'request' | 'view'> & {
-  readonly example: NonNullable<Story['example']>;
   readonly trial: FixTrial;
   readonly labelId: string;
   readonly linkProps: LinkProps;
 };
 
-function FixLinks({
-  request: { scenario },
-  example,
-  view: { panel, theme },
-  trial,
-  labelId,
-  linkProps,
-}: FixLinksProps) {
-  const page = useTroubleshootPage(scenario, example.about, example.knownMicros, trial.fixIds);
+function FixLinks({ request: { scenario }, view: { panel, theme }, trial, labelId, linkProps }: FixLinksProps) {
   const tried = { atMs: microsToMs(trial.atMicros), keptUntilMs: trial.script.at(-1)!.atMs };
   const link =
     !isTooLongForLink(scenario) &&
@@ -64,19 +59,11 @@ function FixLinks({
       tried,
       viewMs: microsToMs(trial.watchMicros),
     });
+  if (!link) return null;
   return (
-    <>
-      {link && (
-        <LinkButton href={link} aria-describedby={labelId} onClick={autoplayRequest.ask} {...linkProps}>
-          Try it
-        </LinkButton>
-      )}
-      <p>
-        <a href={page ? getPageAddress(page.pageId) : to.failures(scenario.world)} {...linkProps}>
-          {page ? `Troubleshoot: ${page.name}` : 'Troubleshoot'}
-        </a>
-      </p>
-    </>
+    <LinkButton href={link} aria-describedby={labelId} onClick={autoplayRequest.ask} {...linkProps}>
+      Try it
+    </LinkButton>
   );
 }
 

@@ -8,7 +8,7 @@ type Texts = { readonly why?: ToldText | undefined; readonly help?: ToldText | u
 
 /** Our account of the run. Below an author's headline, it's set apart as what we measured. */
 export function Summary({ story, why, help, isAside }: Texts & { readonly story: Story; readonly isAside: boolean }) {
-  const { headline, emphasis, detail, meaning, system } = story;
+  const { headline, emphasis, detail, system } = story;
   const paragraphs = [detail, ...[why, help].map((told) => (told?.isAuthors ? undefined : told?.text))];
   const start = headline.lastIndexOf(emphasis);
   const Headline = isAside ? 'p' : 'h2';
@@ -25,7 +25,6 @@ export function Summary({ story, why, help, isAside }: Texts & { readonly story:
           </>
         )}
       </Headline>
-      {meaning && <p className={styles.small}>{meaning}</p>}
       {paragraphs.map(
         (text, index) =>
           text && (

@@ -1,7 +1,6 @@
 import { useState } from 'react';
 import { listCaseSteps } from '#engine/narration/caseSteps.ts';
 import type { Answer } from '#engine/narration/why.ts';
-import type { Story } from '#runs/stories/story.ts';
 import { toWhyRequest } from '#runs/stories/storyRequest.ts';
 import type { AskedScore, WhyQuery } from '../../state/sidePanel/whyQuery.ts';
 import { usePlayground } from '../controls/usePlayground.ts';
@@ -57,7 +56,7 @@ export function ScoreAnswer(props: ScoreAnswerProps) {
         </Steps>
       )}
       {story && <RunSoFar story={story} askedMicros={askedMicros} />}
-      {!isDrafting && <WhatHelps {...props} {...search} pastFixIds={findPastFixIds(story)} />}
+      {!isDrafting && <WhatHelps {...props} {...search} failure={story?.failure} />}
     </>
   );
 }
@@ -86,12 +85,11 @@ function CaseHelp(props: ScoreAnswerProps) {
   const [request] = useState(() => toWhyRequest(query.scenario, query.askedMicros, score.asked?.id));
   const { story, hasFailed } = useStory(request);
   if (!story && !hasFailed) return <p className={styles.case}>{DRAFTING}</p>;
+  const asked = story?.outcomeId === score.asked?.id ? story : undefined;
   return (
     <>
-      {story && story.outcomeId === score.asked?.id && <RunSoFar story={story} askedMicros={query.askedMicros} />}
-      <WhatHelps {...props} {...search} pastFixIds={findPastFixIds(story)} />
+      {asked && <RunSoFar story={asked} askedMicros={query.askedMicros} />}
+      <WhatHelps {...props} {...search} failure={asked?.failure} />
     </>
   );
 }
-
-const findPastFixIds = (story: Story | undefined) => story?.comparison.bars.find(({ trial }) => trial)?.trial?.fixIds;

@@ -1,24 +1,17 @@
 import { getPageAddress } from '#engine/failures/pageId.ts';
-import type { WhyQuery } from '../../state/sidePanel/whyQuery.ts';
-import { useTroubleshootPage } from '../session/analysis/useTroubleshootPage.ts';
+import type { NamedFailure } from '#engine/narration/fix.ts';
 import styles from './TroubleshootLink.module.css';
 
-type TroubleshootLinkProps = {
-  readonly query: WhyQuery;
-  /** The standard fixes that the first offered switch stands for. */
-  readonly fixIds: readonly string[];
-  readonly opensNewTab: boolean;
-};
+type TroubleshootLinkProps = { readonly failure: NamedFailure | undefined; readonly opensNewTab: boolean };
 
-/** The last line of *Why?* in a playground. It is absent unless exactly one named failure fits. */
-export function TroubleshootLink({ query, fixIds, opensNewTab }: TroubleshootLinkProps) {
-  const page = useTroubleshootPage(query.scenario, query.about, query.knownMicros, fixIds);
-  if (page === undefined) return null;
+/** The last line of *Why?* in a playground. It is absent unless the story names a failure that has a page. */
+export function TroubleshootLink({ failure, opensNewTab }: TroubleshootLinkProps) {
+  if (failure?.pageId === undefined) return null;
   return (
     <p className={styles.line}>
       Troubleshoot it in your own system:{' '}
-      <a href={getPageAddress(page.pageId)} {...(opensNewTab && { target: '_blank', rel: 'noopener' })}>
-        {page.name}
+      <a href={getPageAddress(failure.pageId)} {...(opensNewTab && { target: '_blank', rel: 'noopener' })}>
+        {failure.name}
       </a>
     </p>
   );

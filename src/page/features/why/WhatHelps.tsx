@@ -1,6 +1,7 @@
 import { type MouseEvent, useEffect, useId, useState } from 'react';
 import { formatDuration } from '#common/format/duration.ts';
 import { getFirstSentence } from '#common/utils/text.ts';
+import type { NamedFailure } from '#engine/narration/fix.ts';
 import type { Micros } from '#engine/simulation/kernel/types.ts';
 import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
 import { describeMissedStep } from '#runs/dares/missedSteps.ts';
@@ -25,15 +26,13 @@ import styles from './WhatHelps.module.css';
 type WhatHelpsProps = HelpSearch & {
   readonly query: WhyQuery;
   readonly isEmbedded: boolean;
-  /** The standard fixes that the best fix from the start stands for. */
-  readonly pastFixIds?: readonly string[] | undefined;
+  /** The one that the run's story names. */
+  readonly failure: NamedFailure | undefined;
 };
 
 /** The forecast of *Why?* in a playground: the best moves, as tried on forks of the run. */
-export function WhatHelps({ query, isPending, help, missedSteps, isEmbedded, pastFixIds }: WhatHelpsProps) {
+export function WhatHelps({ query, isPending, help, missedSteps, isEmbedded, failure }: WhatHelpsProps) {
   const { isFollowing } = useFollowing();
-  const moves = help?.offers.flatMap((offer) => offer.moves) ?? [];
-  const fixIds = moves.find(({ kind }) => kind === 'fix')?.setting?.option.fixIds ?? pastFixIds;
   const notice = isPending ? 'Trying the controls …' : describeMissingOffers(help);
   return (
     <>
@@ -45,7 +44,7 @@ export function WhatHelps({ query, isPending, help, missedSteps, isEmbedded, pas
           <Offers help={help} askedMicros={query.askedMicros} missedSteps={missedSteps} />
         )}
       </div>
-      {fixIds && <TroubleshootLink query={query} fixIds={fixIds} opensNewTab={isEmbedded || isFollowing} />}
+      <TroubleshootLink failure={failure} opensNewTab={isEmbedded || isFollowing} />
     </>
   );
 }

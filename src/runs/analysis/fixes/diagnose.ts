@@ -1,4 +1,5 @@
 import type { Diagnosis, Fix, NamedFailure, RejectedFix } from '#engine/narration/fix.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
 import { type Harm, SEVERITY } from '#engine/simulation/scenarios/harm.ts';
 import { offersFix } from '#engine/simulation/scenarios/services.ts';
 import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
@@ -15,7 +16,7 @@ import type { Baseline, Target } from './trial.ts';
 import { describeRemoval, describeTriggers, findPreconditions, findTriggers, findUnnamed } from './trigger.ts';
 import { awaitsJob, isComplete, isInconclusive, isWorking, type TriedFix, tryFixes } from './tryFixes.ts';
 
-const MAX_SHOWN_FIXES = 3;
+export const MAX_SHOWN_FIXES = 3;
 /** Lost, duplicated and failed jobs have at least this severity. */
 const MIN_SECOND_SEVERITY = SEVERITY.failedJobs;
 
@@ -194,42 +195,46 @@ function adviseWithoutFix({ id, match }: TriedFix, service: Service, { world }: 
 const getFixSettings = ({ fixes = [] }: Match): readonly string[] =>
   fixes.flatMap((fix) => (fix ? Object.keys(fix.changes) : []));
 
-export function describeFailure(match: Match, { world }: RunSummary): NamedFailure {
+export function describeFailure(match: Match, { world }: Pick<RunSummary, 'world'>): NamedFailure {
   const { id } = match.failure;
   const { name, pageId } = failureNames[world.id]![id]!;
   return { id, name: applyTerms(world, name), pageId: match.pageId ?? pageId };
 }
 
-function toFix(fix: TriedFix, baseline: Baseline, onsetMs: number): Fix {
-  const { id, match, changes, trial, proxy } = fix;
-  const { run, harm } = baseline;
-  const { price, recipe, shows } = getExplanations(run.world.id).fixTexts[id]!;
+/** What there is to say about a standard fix before its replay. */
+export function describeStandardFix(id: string, changes: Parameters, run: RunSummary, onsetMs: number) {
+  const { name, price, recipe, shows } = getExplanations(run.world.id).fixTexts[id]!;
   const service = run.world.getService?.(run.scenario.parameters);
   const realSystems = service
     ? { vendorKeys: [], ...(id in service.fixes && { serviceAdvice: `In ${service.name}, ${service.fixes[id]}` }) }
     : { code: recipe && { recipe, shows } };
+  return {
+    ...describeChanges(changes, run, onsetMs),
+    id,
+    title: applyTerms(run.world, name),
+    price: applyTerms(run.world, price),
+    ...realSystems,
+  };
+}
+
+function toFix(fix: TriedFix, baseline: Baseline, onsetMs: number): Fix {
+  const { id, match, changes, trial, proxy } = fix;
+  const { run, harm } = baseline;
   const isPartial = trial.outcome === 'helps' && showsHarm(trial.run, harm);
   const left = isPartial ? detect({ run: trial.run, harm })[0] : undefined;
   const remainder = left && left.failure !== match.failure ? ` What is left: ${describeFailure(left, run).name}.` : '';
   const unchanged = proxy && 'run' in trial ? ` ${describeUnchanged(baseline, trial.run)}` : '';
   const measured = `${describeTrial(proxy ?? baseline, trial)}${unchanged}`;
   return {
-    ...describeChanges(changes, run, onsetMs),
-    id,
-    title: getTitle(fix, run),
-    price: applyTerms(run.world, price),
-    ...realSystems,
+    ...describeStandardFix(id, changes, run, onsetMs),
     outcome: trial.outcome === 'notChecked' ? 'notChecked' : isComplete(fix) ? 'ends' : 'helps',
     effect: `${measured}${remainder}`,
     scenario: trial.scenario,
   };
 }
 
-const getTitle = ({ id }: TriedFix, { world }: RunSummary): string =>
-  applyTerms(world, getExplanations(world.id).fixTexts[id]!.name);
-
-const toRejectedFix = (fix: TriedFix, baseline: Baseline, onsetMs: number): RejectedFix => ({
-  title: getTitle(fix, baseline.run),
-  description: describeChanges(fix.changes, baseline.run, onsetMs).description,
-  reason: `${fix.trial.outcome === 'backfires' ? 'It backfires.' : 'It doesn’t help enough.'} ${describeTrial(fix.proxy ?? baseline, fix.trial)}`,
-});
+function toRejectedFix({ id, changes, trial, proxy }: TriedFix, baseline: Baseline, onsetMs: number): RejectedFix {
+  const { title, description } = describeStandardFix(id, changes, baseline.run, onsetMs);
+  const verdict = trial.outcome === 'backfires' ? 'It backfires.' : 'It doesn’t help enough.';
+  return { title, description, reason: `${verdict} ${describeTrial(proxy ?? baseline, trial)}` };
+}

@@ -22,7 +22,12 @@ const CAVEATS = {
     'That is what the replay of your log shows. The simulation doesn’t reproduce it with the settings that we inferred, so it can’t tell what would have helped.',
 };
 
+/** The failures that a playground's story has found, and the catalogue's harm that the first one explains. */
+export type LeadingDiagnosis = { readonly harm: Harm; readonly failures: readonly Diagnosis[] };
+
 export type FixOptions = {
+  /** It takes the place of the search for failures. */
+  readonly lead?: LeadingDiagnosis | undefined;
   /** Asks about the harm that measures this invariant, instead of the worst. */
   readonly invariantId?: string | undefined;
   /** Also finds until when each shown fix can be made, which takes dozens of replays. */
@@ -57,6 +62,7 @@ export function* findFixes(original: RunSummary, options: FixOptions = {}): Gene
 
 /** Like `findFixes`, but without what an imported log shows by itself. */
 export function findSimulatedFixes(original: RunSummary, options: FixOptions): Generator<FixReport> {
+  if (options.lead) return withActions(original, options.lead, options);
   const simulated = getLogFindings(original.scenario).length > 0 ? toBaseRun(original) : undefined;
   const harm = rankHarms(original, options.invariantId).find(
     (other) =>
@@ -72,7 +78,7 @@ function* findHarmFixes(
   base: RunSummary | undefined,
 ): Generator<FixReport> {
   const { scenario, world } = original;
-  let report: FixReport = { failures: [], actions: [], playerFixes: [] };
+  const report: FixReport = { failures: [], actions: [], playerFixes: [] };
   if (harm === undefined) return yield report;
   const summarize = (other: Harm) => `${other.summarize(getAmount(original, other))}.`;
   const run = scenario.rule === undefined ? (base ?? toBaseRun(original)) : undefined;
@@ -83,19 +89,27 @@ function* findHarmFixes(
   const failures = keepMeasured(original, diagnoseRun(query, original, summarize)).map((diagnosis) =>
     mapFixes(diagnosis, (fix) => ({ ...fix, commands: [...replayOff, ...fix.commands] })),
   );
-  report = { ...report, failures };
-  yield report;
   // A log doesn't show what an operator could have done, or until when.
-  if (isLogReplay(original)) return;
+  if (isLogReplay(original)) return yield { ...report, failures };
+  yield* withActions(run, { harm, failures }, options);
+}
 
+/** Yields the failures, then adds an operator's actions, and then the deadlines. */
+function* withActions(
+  run: RunSummary,
+  { harm, failures }: LeadingDiagnosis,
+  options: FixOptions,
+): Generator<FixReport> {
+  yield { failures, actions: [], playerFixes: [] };
   const baseline = { run, harm, invariantId: options.invariantId };
-  report = {
-    ...report,
-    actions: hasService(scenario) ? [] : findPastActions(baseline),
+  const report = {
+    failures,
+    actions: hasService(run.scenario) ? [] : findPastActions(baseline),
     playerFixes: findPlayerFixes(baseline, options.playerCommands ?? []),
   };
   yield report;
-  if (!options.hasDeadlines) return;
+  // A meter may show a peak that is over by the run's end.
+  if (!options.hasDeadlines || getAmount(run, harm) === 0) return;
   // The deadlines are those of the first harm.
   const [first, ...others] = failures;
   const fixes = first!.fixes.map((fix) => ({ ...fix, deadline: findSettingDeadline(baseline, fix.changes) }));

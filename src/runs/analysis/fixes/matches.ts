@@ -4,12 +4,13 @@ import type { Detection, Failure } from '#engine/failures/failure.ts';
 import { HEADROOM } from '#engine/failures/formulas.ts';
 import { RunHistory } from '#engine/narration/runHistory.ts';
 import { SEVERITY } from '#engine/simulation/scenarios/harm.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import { getExplanations } from '#worlds/registry/explanations.ts';
 import { getHarmRules } from '#worlds/registry/harms.ts';
 import { EXTREME_WAIT_ID } from './jobSpans.ts';
 import { findOnsetMs, withoutEarlierJobs } from './onset.ts';
 import { getExampleQuestions } from './questions.ts';
-import { getAmount, type RunSummary } from './summary.ts';
+import { getAmount } from './summary.ts';
 import type { Suspect } from './suspects.ts';
 import { toEvidence } from './toEvidence.ts';
 import { type Baseline, getGain } from './trial.ts';
@@ -60,14 +61,24 @@ export function detect(
   );
 }
 
+/** Like `detect`, but a failure may blame only one of `triggers`. The detectors read `run`. */
+export function detectTriggered(
+  baseline: Baseline,
+  triggers: readonly ScenarioEntry[],
+  onsetMs: number,
+  run = baseline.run,
+): readonly Match[] {
+  const evidence = toEvidence(run, { triggers, onsetMs, victims: findVictims(baseline) });
+  return detect(baseline, evidence).filter(({ fault }) => fault === undefined || triggers.includes(fault.command));
+}
+
 /** Like `detect`, but a failure may blame only a fault that passes the removal test, and bystanders are dropped. */
 export function findMatches(
   baseline: Baseline,
   onsetMs: number,
 ): { matches: readonly Match[]; triggers: readonly Suspect[] } {
   const run = withoutEarlierJobs(baseline, onsetMs);
-  const victims = findVictims(baseline);
-  const evidence = toEvidence(run, { onsetMs, victims });
+  const evidence = toEvidence(run, { onsetMs, victims: findVictims(baseline) });
   const present = detect(baseline, evidence);
   const isUndisturbed =
     evidence.faults.length === 0 && run.recorded.entries.every(({ kind }) => kind !== 'parameterChanged');
@@ -80,12 +91,10 @@ export function findMatches(
       const isSilent = findUnnamed([trigger], cause).length > 0;
       return isSilent && detect({ run: spared, harm: baseline.harm }).some((other) => other.failure === failure);
     });
-  const blamesTrigger = ({ fault }: Match) => fault === undefined || entries.includes(fault.command);
-  const detectIn = (other: RunSummary) => detect(baseline, toEvidence(other, { triggers: entries, onsetMs, victims }));
-  const matches = detectIn(run).filter((match) => blamesTrigger(match) && !isBystander(match));
+  const matches = detectTriggered(baseline, entries, onsetMs, run).filter((match) => !isBystander(match));
   if (run === baseline.run) return { matches, triggers };
   // The harm's size counts all jobs, so a cause that counts fewer says so.
-  const ofAllJobs = detectIn(baseline.run).map(({ cause }) => cause);
+  const ofAllJobs = detectTriggered(baseline, entries, onsetMs).map(({ cause }) => cause);
   const qualify = (match: Match) =>
     ofAllJobs.includes(match.cause) ? match : { ...match, cause: `${match.cause} ${WITHOUT_EARLIER_JOBS}` };
   return { matches: matches.map(qualify), triggers };

@@ -1,9 +1,10 @@
 import type { StandardFix } from '#engine/failures/failure.ts';
 import type { Parameters } from '#engine/simulation/kernel/types.ts';
 import { sortedJson } from '#engine/simulation/scenarios/json.ts';
-import { getEffectiveChanges, isInForceFrom, withChanges } from './changes.ts';
+import { withChanges } from './changes.ts';
 import { withoutAssumedRetries } from './logEvidence.ts';
 import type { Match } from './matches.ts';
+import { listStandardFixes } from './standardFixes.ts';
 import { type Focus, getHarms, withFocus } from './summary.ts';
 import { type Baseline, runTrial, type Trial } from './trial.ts';
 
@@ -28,26 +29,24 @@ export const awaitsJob = ({ trial }: TriedFix): boolean =>
 /** Replays the fixes of all specific failures, and of general ones until there is an answer. */
 export function tryFixes(matches: readonly Match[], baseline: Baseline, onsetMs: number, isViolation: boolean) {
   const tried: TriedFix[] = [];
-  const tryOnce = (fix: StandardFix, match: Match) => {
-    const changes = getEffectiveChanges(fix.changes, baseline.run);
-    const isSame = (other: TriedFix) => other.id === fix.id || sortedJson(other.changes) === sortedJson(changes);
-    if (tried.some(isSame) || isInForceFrom(baseline.run.scenario, changes, onsetMs)) return;
-    tried.push({ id: fix.id, match, changes, ...judgeFix(fix, changes, baseline) });
-  };
   let advised: Match | undefined;
   for (const match of matches) {
     // A violated guarantee is never explained as normal while a specific failure is present.
     const isSettled = advised !== undefined || tried.some(isWorking) || (isViolation && !matches[0]!.failure.isGeneral);
     if (match.failure.isGeneral && isSettled) break;
-    for (const fix of match.fixes ?? []) if (fix) tryOnce(fix, match);
+    for (const fix of listStandardFixes(match, baseline.run, onsetMs)) {
+      const { id, changes } = fix;
+      const isTried = tried.some((other) => other.id === id || sortedJson(other.changes) === sortedJson(changes));
+      if (!isTried) tried.push({ id, match, changes, ...judgeFix(fix, baseline) });
+    }
     if (match.advice !== undefined) advised ??= match;
   }
   return { tried, advised };
 }
 
 /** Replays a fix. If it has no effect on the harm, it is judged by the one that it is `measuredBy`. */
-function judgeFix(fix: StandardFix, changes: Parameters, baseline: Baseline): Pick<TriedFix, 'trial' | 'proxy'> {
-  const changed = withChanges(baseline.run.scenario, changes);
+function judgeFix(fix: StandardFix, baseline: Baseline): Pick<TriedFix, 'trial' | 'proxy'> {
+  const changed = withChanges(baseline.run.scenario, fix.changes);
   const trial = withoutAssumedRetries(baseline, runTrial(baseline, changed, fix));
   const proxy = trial.outcome === 'noEffect' ? findProxy(fix, baseline) : undefined;
   return proxy === undefined ? { trial } : { trial: runTrial(proxy, changed, fix), proxy };

@@ -16,7 +16,6 @@ import { TroubleshootLink } from '#page/features/why/TroubleshootLink.tsx';
 import { Why, type WhyProps } from '#page/features/why/Why.tsx';
 import { loadCatalogue } from '#page/state/catalogues.ts';
 import { closeRunAnalysis, closeWhy, useWhyQuery } from '#page/state/sidePanel/sidePanel.ts';
-import type { WhyQuery } from '#page/state/sidePanel/whyQuery.ts';
 import type { AnalysisRequest, AnalysisResponse } from '#runs/analysis/worker.ts';
 import type { Session } from '#runs/playback/session.ts';
 import { createTestSession, preset, renderWithSession } from '../session/testSession.tsx';
@@ -432,31 +431,11 @@ describe('Why?', () => {
   });
 });
 
-describe('the link to Troubleshoot', () => {
-  const query = { about: { kind: 'run' }, scenario: naive, side: 'first', knownMicros: 5_000_000 } as WhyQuery;
-  const link = (...fixIds: string[]) => <TroubleshootLink query={{ ...query }} fixIds={fixIds} opensNewTab />;
-  const page = { name: 'Too few workers', pageId: 'work-queue/backlog' } as const;
-
-  it('appears once its own worker has found a page, and goes with its fixes', () => {
-    const { container, rerender } = render(link('more-workers'));
-    rerender(link('more-workers'));
-    expect(container).toBeEmptyDOMElement();
-    act(() => lastWorker().emit({ kind: 'troubleshoot', id: getRequestId(), page }));
-    expect(screen.getByRole('link', { name: page.name })).toHaveAttribute('href', '#/failures/work-queue/backlog');
-    expect(screen.getByRole('link')).toHaveAttribute('target', '_blank');
-    rerender(link());
-    expect(container).toBeEmptyDOMElement();
-    expect(workers).toMatchObject([{ isStopped: true }]);
-  });
-
-  it('stops its worker when it unmounts', () => {
-    render(link('more-workers')).unmount();
-    expect(workers).toMatchObject([{ isStopped: true }]);
-  });
-
-  it('says nothing if the worker fails', () => {
-    const { container } = render(link('more-workers'));
-    act(() => lastWorker().emit({ kind: 'failed', because: 'out of memory' }));
-    expect(container).toBeEmptyDOMElement();
-  });
+it('links to the page of the story’s failure, if it has one', () => {
+  const failure = { id: 'backlog', name: 'Too few workers', pageId: 'work-queue/backlog' } as const;
+  const { container, rerender } = render(<TroubleshootLink failure={failure} opensNewTab />);
+  expect(screen.getByRole('link', { name: failure.name })).toHaveAttribute('href', '#/failures/work-queue/backlog');
+  expect(screen.getByRole('link')).toHaveAttribute('target', '_blank');
+  rerender(<TroubleshootLink failure={{ ...failure, pageId: undefined }} opensNewTab />);
+  expect(container).toBeEmptyDOMElement();
 });

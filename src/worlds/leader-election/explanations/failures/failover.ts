@@ -181,6 +181,7 @@ function explainFailover({ fault, isReleased, hasLease, began }: ReturnType<type
 
 export const failoverTime: LeaderElectionFailure = {
   id: 'failover-time',
+  isFailover: true,
   harms: GAP_HARMS,
   isGeneral: true,
   detect(run) {

@@ -148,6 +148,7 @@ function findElectionGap(run: RaftEvidence, harmId: string): ElectionGap | undef
 
 export const electionGap: RaftFailure = {
   id: 'election-gap',
+  isFailover: true,
   harms: AVAILABILITY_HARMS,
   isGeneral: true,
   detect(run, harmId) {

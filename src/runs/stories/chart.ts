@@ -1,0 +1,81 @@
+import { formatMoment } from '#common/format/clock.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
+import { formatOutcome } from '#worlds/common/picture/outcome.ts';
+import { getBriefEvent } from './actionPhrases.ts';
+import type { Action } from './actions.ts';
+import { helps } from './effects.ts';
+import { getChartTitle } from './figurePhrases.ts';
+import type { HarmFindings, PreventionFindings } from './findings.ts';
+import { isDowntime, isLevel, listGaps } from './harms.ts';
+import { nameCure } from './help.ts';
+import type { Replay, Replays } from './replays.ts';
+import type { Chart, ChartLine, ChartMark } from './story.ts';
+
+const MAX_MARKS = 3;
+
+/** The run that the chart sets beside the actual one. `fixed` is whichever of the two has the fix. */
+function findCounterpart(replays: Replays, findings: HarmFindings | PreventionFindings) {
+  const applied = findings.kind === 'prevention' ? findings : findings.attempts.find(helps);
+  if (applied) return { ...applied, fixed: replays.actual, label: 'without the fix' };
+  const cure = findings.kind === 'harm' ? findings.failure?.cures.find(helps) : undefined;
+  return cure && { ...cure, fixed: cure.replay, label: `with ${nameCure(replays, cure)}` };
+}
+
+/** The harm over time, beside the same run with the fix or without it. */
+export function drawChart(replays: Replays, findings: HarmFindings | PreventionFindings): Chart {
+  const { outcome } = findings;
+  const counterpart = findCounterpart(replays, findings);
+  const toLine = (kind: ChartLine['kind'], label: string, replay: Replay, meter = outcome): ChartLine => {
+    const { series, amount } = replays.measure(meter, replay);
+    const gaps = isDowntime(meter) && { gaps: listGaps(replays.times, series) };
+    return { kind, label, values: series, figure: formatOutcome(meter, amount), ...gaps };
+  };
+  const lines = [toLine('actual', 'this run', replays.actual)];
+  if (counterpart) {
+    const { replay, fixed, label, cost } = counterpart;
+    lines.push(toLine(replay === fixed ? 'withFix' : 'withoutFix', label, replay));
+    if (cost && hasSameUnit(cost.outcome, outcome))
+      lines.push(
+        toLine('cost', `the fix’s cost: ${getChartTitle(replays, cost.outcome).toLowerCase()}`, fixed, cost.outcome),
+      );
+  }
+  const title = getChartTitle(replays, outcome);
+  const marks = listMarks(replays, findings);
+  const events = marks.map(({ atMicros, label }) => `At ${formatMoment(atMicros)}, ${label}.`);
+  const figures = lines.map(
+    ({ label, figure }) => `${capitalize(label)}: ${figure}${isLevel(outcome) ? ' at the peak' : ''}.`,
+  );
+  const description = [`${title}, up to ${formatMoment(replays.endMicros)}.`, ...events, ...figures].join(' ');
+  return { title, shape: isLevel(outcome) ? 'level' : 'total', times: replays.times, lines, marks, description };
+}
+
+const hasSameUnit = (a: Outcome, b: Outcome): boolean =>
+  a.unit === undefined && b.unit === undefined && !isLevel(a) && !isLevel(b);
+
+/** The blamed faults, the fix that helped, and the end of a fault, as far as there is room. */
+function listMarks(replays: Replays, findings: HarmFindings | PreventionFindings): readonly ChartMark[] {
+  const toMark = (kind: ChartMark['kind'], action: Action): ChartMark => ({
+    kind,
+    atMicros: action.atMicros,
+    label: kind === 'fix' ? 'the fix was added' : getBriefEvent(replays, action),
+  });
+  const causes: readonly Action[] = findings.cause.actions;
+  const fixes =
+    findings.kind === 'prevention' ? findings.fixes : findings.attempts.filter(helps).map(({ action }) => action);
+  const repairs = findings.kind === 'harm' ? findings.repairs : [];
+  const timedEnds = causes.flatMap(({ atMicros, entries }): ChartMark[] => {
+    const endMicros = atMicros + msToMicros(Number(entries.at(-1)!.forMs));
+    return endMicros < replays.endMicros ? [{ kind: 'repair', atMicros: endMicros, label: 'that ended' }] : [];
+  });
+  const [first, ...others] = causes.map((action) => toMark('fault', action));
+  const marks = [
+    ...(first ? [first] : []),
+    ...fixes.slice(0, 1).map((action) => toMark('fix', action)),
+    ...others,
+    ...repairs.map((action) => toMark('repair', action)),
+    ...(causes.length === 1 ? timedEnds : []),
+  ];
+  return marks.slice(0, MAX_MARKS).sort((a, b) => a.atMicros - b.atMicros);
+}

@@ -1,0 +1,153 @@
+import { sort } from 'd3-array';
+import type { Harm } from '#engine/simulation/scenarios/harm.ts';
+import { offersFix } from '#engine/simulation/scenarios/services.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
+import { detect, detectTriggered, type Match } from '../analysis/fixes/matches.ts';
+import { findOnsetMs } from '../analysis/fixes/onset.ts';
+import { type ApplicableFix, listStandardFixes } from '../analysis/fixes/standardFixes.ts';
+import { getHarms, type RunSummary } from '../analysis/fixes/summary.ts';
+import { getGap } from '../forks/comparison.ts';
+import type { Action } from './actions.ts';
+import type { CauseFindings } from './causes.ts';
+import { type FixEffect, helps, judgeFix } from './effects.ts';
+import { isLevel, isTrouble } from './harms.ts';
+import { findHarmWords } from './plainWords.ts';
+import type { Replay, Replays } from './replays.ts';
+
+/** A standard fix from the start. `replay` is the run with it. */
+export type Cure = FixEffect & { readonly fix: ApplicableFix; readonly replay: Replay };
+
+/** A named failure, as detected in one replay. */
+export type Suspect = {
+  readonly match: Match;
+  /** The catalogue's harm that it was detected for, and the run that its detector read. */
+  readonly harm: Harm;
+  readonly run: RunSummary;
+  readonly onsetMs: number;
+};
+
+/** The named failure that accounts for most of a harm. */
+export type FailureFindings = Suspect & {
+  /** Its standard fixes that were replayed, in their order. Some may not help. */
+  readonly cures: readonly Cure[];
+  /** Those for which the budget had no replay. */
+  readonly untried: readonly ApplicableFix[];
+};
+
+/** Names the failure behind a harm of the actual run, and replays its standard fixes. */
+export function findFailure(replays: Replays, outcome: Outcome, causes: CauseFindings): FailureFindings | undefined {
+  const examined: FailureFindings[] = [];
+  const isAnswer = ({ cures, match }: FailureFindings) => cures.some(helps) || match.advice !== undefined;
+  for (const suspect of listSuspects(replays, outcome, causes, [])) {
+    if (suspect.match.failure.isGeneral && examined.some(isAnswer)) break;
+    const findings = tryStandardFixes(replays, outcome, suspect);
+    if (findings.cures.some(removesMost)) return findings;
+    examined.push(findings);
+  }
+  // A failure can be present without being the cause. Then its fixes don't change the figure.
+  const lowersFigure = ({ verdict }: Cure) => verdict !== 'unclear' && verdict !== 'worsened';
+  return (
+    examined.find(({ cures }) => cures.some(helps)) ??
+    examined.find(isAnswer) ??
+    examined.find(({ cures }) => cures.length === 0 || cures.some(lowersFigure))
+  );
+}
+
+/** Names the failure that the run would have had without some of its fixes. One that they are meant for comes first. */
+export function findPreventedFailure(
+  replays: Replays,
+  outcome: Outcome,
+  causes: CauseFindings,
+  fixes: readonly Action[],
+) {
+  const fixIds = fixes.flatMap(({ option }) => option?.fixIds ?? []);
+  const suspects = listSuspects(replays, outcome, causes, fixes);
+  return suspects.find(({ match }) => match.fixes?.some((fix) => fix && fixIds.includes(fix.id))) ?? suspects[0];
+}
+
+const removesMost = (cure: Cure): boolean => helps(cure) && -2 * getGap(cure.evidence) > cure.evidence.other;
+
+function tryStandardFixes(replays: Replays, outcome: Outcome, suspect: Suspect): FailureFindings {
+  const { world, scenario, playground } = replays.run;
+  const service = world.getService?.(scenario.parameters);
+  const run = { ...suspect.run, scenario };
+  const cures: Cure[] = [];
+  const untried: ApplicableFix[] = [];
+  for (const fix of listStandardFixes(suspect.match, run, suspect.onsetMs, playground)) {
+    if (!offersFix(service, fix.id)) continue;
+    const replay = replays.withFix(fix.changes);
+    if (replay === undefined) untried.push(fix);
+    else {
+      // A fix without a control is expected to do what a control for it would.
+      const isForm = ({ fixIds }: { readonly fixIds?: readonly string[] }) => fixIds?.includes(fix.id);
+      const option = fix.setting?.option ?? playground.fixes.flatMap(({ options }) => options).find(isForm);
+      const aims = { ...option, improves: [outcome.id, ...(option?.improves ?? [])] };
+      cures.push({ ...judgeFix(replays, outcome, { fixed: replay, unfixed: replays.actual, aims }), fix, replay });
+    }
+  }
+  const isCure = (cure: Cure) => cure.evidence.outcome === outcome;
+  return { ...suspect, cures: cures.filter(isCure), untried };
+}
+
+/** The failures in the run without the `absent` actions that can account for most of the harm, the specific ones first. */
+function listSuspects(replays: Replays, outcome: Outcome, causes: CauseFindings, absent: readonly Action[]) {
+  const blamed = [...causes.cause.actions, ...causes.shares.map(({ action }) => action)];
+  const blamedTimes = blamed.flatMap(({ entries }) => entries.map(({ atMs }) => atMs));
+  const suspects = listHarmsIn(replays, outcome, replays.without(absent)!).flatMap((baseline): Suspect[] => {
+    const onsetMs = findOnsetMs(baseline);
+    const triggers = baseline.run.scenario.script.filter(({ atMs }) => blamedTimes.includes(atMs));
+    return detectTriggered(baseline, triggers, onsetMs).map((match) => ({ ...baseline, match, onsetMs }));
+  });
+  if (suspects.length === 0) return [];
+  const reductions = listReductions(replays, outcome, blamed, absent);
+  if (reductions === undefined) return [];
+  const survivors = reductions.map((replay) => listHarmsIn(replays, outcome, replay).flatMap((harm) => detect(harm)));
+  const isFirst = (suspect: Suspect) =>
+    suspect === suspects.find(({ match }) => match.failure === suspect.match.failure);
+  const survives = ({ match }: Suspect) =>
+    survivors.every((matches) => matches.some(({ failure }) => failure === match.failure));
+  return sort(suspects.filter(isFirst).filter(survives), ({ match }) => match.failure.isGeneral === true);
+}
+
+/** The catalogue's harms that a meter stands for, in a replay up to where the meter shows them. */
+function listHarmsIn(replays: Replays, outcome: Outcome, replay: Replay) {
+  const { amount, end, peakMicros } = replays.measure(outcome, replay);
+  const summary = replays.summarize(isLevel(outcome) || end < amount ? peakMicros : replays.endMicros, replay);
+  const harms = getHarms(summary.world, summary.scenario);
+  const { harmIds = [outcome.id] } = findHarmWords(replays.run, outcome) ?? {};
+  return harmIds.flatMap((id) => {
+    const harm = harms.find((candidate) => candidate.id === id);
+    if (harm === undefined) return [];
+    // A failure must explain the wait that the meter shows, which a percentile may hide.
+    const isWait = isLevel(outcome) && outcome.unit === 'ms' && harm.unit === 'ms';
+    return { harm, run: isWait ? { ...summary, amounts: new Map(summary.amounts).set(id, amount) } : summary };
+  });
+}
+
+/**
+ * The replays with fewer faults that still have half of the harm: the one with the fewest that has more, and any with
+ * exactly half. A failure that one of them lacks can't account for most. Undefined if the budget is too small to tell.
+ */
+function listReductions(replays: Replays, outcome: Outcome, blamed: readonly Action[], absent: readonly Action[]) {
+  const base = replays.without(absent)!;
+  const { amount } = replays.measure(outcome, base);
+  const faults = replays.actions.filter(({ kind }) => kind === 'fault');
+  const getRest = (group: readonly Action[]) => {
+    const replay = replays.without([...absent, ...group]);
+    return replay ? replays.measure(outcome, replay).amount : 0;
+  };
+  const bystanders = faults.filter((fault) => !blamed.includes(fault));
+  const singles = faults.filter((fault) => blamed.includes(fault)).map((fault) => [fault]);
+  const groups = [bystanders, ...sort(singles, (group) => -getRest(group))].filter((group) => group.length > 0);
+  let fewest = base;
+  const halves: Replay[] = [];
+  for (const group of groups) {
+    const replay = replays.without([...fewest.omitted, ...group]);
+    if (replay === undefined) return undefined;
+    const rest = replays.measure(outcome, replay).amount;
+    if (!isTrouble(outcome, rest)) continue;
+    if (2 * rest > amount) fewest = replay;
+    else if (2 * rest === amount) halves.push(replay);
+  }
+  return fewest === base ? halves : [fewest, ...halves];
+}

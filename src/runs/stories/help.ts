@@ -1,0 +1,145 @@
+import { formatMoment } from '#common/format/clock.ts';
+import { capitalize, formatList, getFirstSentence, uncapitalize } from '#common/utils/text.ts';
+import type { FixText } from '#engine/failures/failureTexts.ts';
+import { isIdempotency } from '#engine/narration/fix.ts';
+import { plainText } from '#engine/narration/wording.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
+import { formatOutcome } from '#worlds/common/picture/outcome.ts';
+import { getExplanations } from '#worlds/registry/explanations.ts';
+import type { Difference } from '../forks/comparison.ts';
+import { nameFix, nameSetting } from './actionPhrases.ts';
+import { type Action, findReplacement } from './actions.ts';
+import type { Attempt } from './attempts.ts';
+import { helps } from './effects.ts';
+import type { Cure, Suspect } from './failure.ts';
+import { describeAmount, joinSentences, nameHarm, tellHarm } from './figurePhrases.ts';
+import { type Findings, type HarmFindings, isFailover } from './findings.ts';
+import type { Replays } from './replays.ts';
+
+/* The first screen's *What helps*: what the fix does, its usual name, its measured result and its cost. */
+
+export function describeHelp(replays: Replays, findings: Findings): string | undefined {
+  if (findings.kind === 'survival') return undefined;
+  if (findings.kind === 'prevention') {
+    const { outcome, amount, fixes, failure, cost } = findings;
+    const result = `Without that, ${tellHarm(replays, outcome, amount)}.`;
+    return joinSentences(introduceApplied(replays, fixes, failure), result, describeCost(replays, cost));
+  }
+  const attempt = findings.attempts.find(helps);
+  if (attempt) return describeAttempt(replays, findings, attempt);
+  const cures = findings.failure?.cures ?? [];
+  const cure = cures.find(helps);
+  if (cure) return joinSentences(describeCure(replays, cure), describeIdempotency(replays, cure, cures));
+  if (isFailover(replays, findings))
+    return 'Nothing needs fixing, because a short pause is the normal cost of a new leader.';
+  return describeWithoutCure(replays, findings);
+}
+
+const getFixText = ({ run }: Replays, id: string): FixText | undefined => getExplanations(run.world.id).fixTexts[id];
+
+/** "Wait longer before each retry (“backoff”), so that jobs still have tries left." */
+const introduce = ({ name, phrase = name, term, soThat }: FixText): string =>
+  `${phrase}${term ? ` (“${term}”)` : ''}${soThat ? `, so that ${soThat}` : ''}.`;
+
+/** As it stands after "with": "health checks". */
+export function nameCure(replays: Replays, { fix }: Cure): string {
+  return getFixText(replays, fix.id)!.term ?? 'the fix';
+}
+
+/** A control's name if it has one, because a reader will look for that. */
+export const labelCure = (replays: Replays, { fix }: Cure): string =>
+  fix.setting ? nameSetting(fix.setting) : `“${getFixText(replays, fix.id)!.name}”`;
+
+/** The catalogue's fix that an action is a form of. If it could be several, the failure decides. */
+function findAppliedText(replays: Replays, { option, replaced }: Action, failure: Suspect | undefined) {
+  const ids = option?.fixIds ?? [];
+  const addedIds = ids.filter((id) => !replaced?.fixIds?.includes(id));
+  const standard = failure?.match.fixes?.find((fix) => fix && (addedIds.length > 0 ? addedIds : ids).includes(fix.id));
+  const id = standard ? standard.id : addedIds.length === 1 && addedIds[0];
+  return id ? getFixText(replays, id) : undefined;
+}
+
+function introduceApplied(replays: Replays, fixes: readonly Action[], failure: Suspect | undefined): string {
+  const [fix] = fixes as [Action];
+  const text = fixes.length === 1 ? findAppliedText(replays, fix, failure) : undefined;
+  const end = findReplacement(replays.actions, fix);
+  const period = `from ${formatMoment(fix.atMicros)} ${end ? `to ${formatMoment(end.atMicros)}` : 'on'}`;
+  if (text) return `${introduce(text)} This run did so ${period}.`;
+  const names = formatList([...new Set(fixes.map((other) => nameFix(replays, other)))]);
+  if (fix.row === undefined) return `${capitalize(names)} helped.`;
+  const purpose = fixes.length === 1 && fix.option?.purpose && getFirstSentence(fix.option.purpose);
+  return joinSentences(`This run used ${names}${fixes.length === 1 ? ` ${period}` : ''}.`, purpose)!;
+}
+
+function describeAttempt(replays: Replays, { outcome, failure }: HarmFindings, attempt: Attempt): string {
+  const { action, horizon, evidence, cost } = attempt;
+  const results = {
+    total: `Without that, ${tellHarm(replays, outcome, evidence.other)}.`,
+    end: describeEnd(replays, evidence),
+    ahead: describeAhead(replays, evidence),
+    repaired: describeRepaired(evidence),
+  };
+  return joinSentences(introduceApplied(replays, [action], failure), results[horizon], describeCost(replays, cost))!;
+}
+
+function describeCure(replays: Replays, cure: Cure): string {
+  const text = getFixText(replays, cure.fix.id)!;
+  const knownCost = `The cost: ${uncapitalize(getFirstSentence(text.price).replaceAll('`', ''))}`;
+  return joinSentences(introduce(text), describeResult(replays, cure), describeCost(replays, cure.cost) ?? knownCost)!;
+}
+
+/** The figure is always that of the story's period. One from beyond it is an extra. */
+function describeResult(replays: Replays, { replay, horizon, evidence }: Cure): string {
+  const { outcome } = evidence;
+  const { amount } = replays.measure(outcome, replay);
+  const isSmaller = amount < replays.measure(outcome, replays.actual).amount;
+  const result = `With that, ${tellHarm(replays, outcome, amount, isSmaller && horizon !== 'ahead' && horizon !== 'end')}`;
+  if (horizon === 'total') return `${result}.`;
+  if (horizon === 'end') return `${result} too. ${describeEnd(replays, evidence)}`;
+  return `${result} in that time. ${horizon === 'ahead' ? describeAhead(replays, evidence) : describeRepaired(evidence)}`;
+}
+
+const contrast = ({ outcome, amount, other }: Difference): string =>
+  `${amount === 0 ? 'none' : formatOutcome(outcome, amount)} instead of ${formatOutcome(outcome, other)}`;
+
+const describeEnd = ({ isOngoing }: Replays, { outcome, amount, other }: Difference): string =>
+  `The run ${isOngoing ? 'now has' : 'ends with'} ${describeAmount(outcome, amount)} instead of ${formatOutcome(outcome, other)}.`;
+
+const describeAhead = ({ aheadMicros }: Replays, evidence: Difference): string =>
+  `Another ${formatMoment(aheadMicros)} later, it’s ${contrast(evidence)}.`;
+
+const describeRepaired = (evidence: Difference): string =>
+  `If the fault then ends, the final count is ${contrast(evidence)}.`;
+
+function describeCost(replays: Replays, cost: Difference | undefined): string | undefined {
+  if (cost === undefined) return undefined;
+  const { outcome, amount, other } = cost;
+  return `The cost: ${tellHarm(replays, outcome, amount)}${other > 0 ? ` instead of ${formatOutcome(outcome, other)}` : ''}.`;
+}
+
+/** Idempotency removes duplicates whatever their cause, so it's named if the first fix leaves some. */
+function describeIdempotency(replays: Replays, first: Cure, cures: readonly Cure[]): string | undefined {
+  const complete = cures.find(({ fix, verdict }) => isIdempotency(fix.id) && verdict === 'prevented');
+  if (complete === undefined || first.verdict === 'prevented') return undefined;
+  return `To prevent them all: ${uncapitalize(introduce(getFixText(replays, complete.fix.id)!))}`;
+}
+
+/** No standard fix has helped in a replay. */
+function describeWithoutCure(replays: Replays, { outcome, failure }: HarmFindings): string | undefined {
+  if (failure === undefined) return undefined;
+  const { untried, cures, match } = failure;
+  if (untried[0])
+    return `${introduce(getFixText(replays, untried[0].id)!)} This run is too long for us to measure that.`;
+  const falseCure = cures.find(({ verdict }) => verdict === 'moved' || verdict === 'postponed');
+  const advice = match.advice && plainText(match.advice).replaceAll('`', '');
+  return advice ?? (falseCure && describeFalseCure(replays, outcome, falseCure));
+}
+
+function describeFalseCure(replays: Replays, outcome: Outcome, { fix, evidence }: Cure): string {
+  const { name, phrase = name } = getFixText(replays, fix.id)!;
+  const { movedTo } = evidence;
+  const result = movedTo
+    ? `then ${tellHarm(replays, movedTo.outcome, movedTo.amount)} instead`
+    : `that only postponed ${nameHarm(outcome, evidence.other)}`;
+  return `No usual fix helped here. We tried to ${uncapitalize(phrase)}, but ${result}.`;
+}

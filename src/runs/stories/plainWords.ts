@@ -1,0 +1,226 @@
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
+import { type ByWorld, getForWorld } from '#worlds/registry/ids.ts';
+
+/* What a first screen calls a system and its harms, for a reader who knows none of the field's terms. */
+
+type HarmWords = {
+  /** The chart's title. */
+  readonly title: string;
+  /** `{}` stands for "11 jobs", "only 1 job" or a duration, and `{were}` agrees with it. */
+  readonly event: string;
+  /** Its absence, if `event` doesn't work with "no jobs". */
+  readonly none?: string;
+  /** What `{}` counts, if not jobs. */
+  readonly noun?: string;
+  /** The catalogue's harms whose failures can explain it, if not the one with the meter's id. */
+  readonly harmIds?: readonly string[];
+};
+
+type HarmTable = { readonly [outcomeId: string]: HarmWords };
+
+type WorldWords = {
+  readonly harms: HarmTable;
+  readonly setups: { readonly [preset: string]: { readonly system: string; readonly harms?: HarmTable } };
+  /** By process kind: the system's sentence if the story blames a part that the usual one doesn't introduce. */
+  readonly parts: { readonly [kind: string]: string };
+};
+
+const LOST = { title: 'Lost jobs', event: '{} {were} lost' };
+const DONE_TWICE = { title: 'Jobs done twice', event: '{} {were} done twice' };
+const GIVEN_UP = { title: 'Jobs given up', event: 'workers gave up on {}', none: 'no job was given up' };
+const BACKLOG = { title: 'Unfinished jobs', event: 'the backlog reached {}', none: 'the backlog stayed small' };
+const WAIT = { title: 'Longest wait', event: 'the longest wait reached {}', none: 'waits stayed short' };
+const DOWNTIME = {
+  title: 'Time without a leader',
+  event: 'there was no leader for {}',
+  none: 'there was always a leader',
+};
+
+const QUEUE_SYSTEM = 'Workers take jobs from a queue, and call the photo store for each one.';
+const ALBUM_SYSTEM = 'Workers do jobs, and save each result in the album.';
+
+const WORDS: ByWorld<WorldWords> = {
+  'work-queue': {
+    harms: {
+      open: { ...BACKLOG, harmIds: ['open', 'timeInSystemP95Ms'] },
+      ageOfOldestMs: { ...WAIT, harmIds: ['timeInSystemP95Ms', 'open'] },
+      deadLetters: { ...GIVEN_UP, harmIds: ['deadLettered'] },
+      lost: LOST,
+      submissionsFailed: {
+        title: 'Jobs that may be missing',
+        event: 'the producer gave up on sending {}',
+        none: 'every job got through',
+      },
+      duplicates: DONE_TWICE,
+    },
+    setups: { 'sandbox-retries': { system: QUEUE_SYSTEM }, 'sandbox-slow-store': { system: QUEUE_SYSTEM } },
+    parts: {
+      producer: 'A producer puts jobs in a queue, and workers take them from there.',
+      'result-store': ALBUM_SYSTEM,
+    },
+  },
+  distribution: {
+    harms: {
+      oldestWaitMs: { ...WAIT, harmIds: ['waitingTimeP95Ms', 'longestWaitMs', 'openJobs'] },
+      gaveUp: {
+        title: 'Jobs that timed out',
+        event: 'clients gave up waiting for {}',
+        none: 'no client gave up waiting',
+      },
+      failures: { title: 'Failed attempts', event: '{} failed', noun: 'attempt' },
+      lost: LOST,
+      turnedAway: { title: 'Jobs turned away', event: '{} {were} turned away', harmIds: ['refused'] },
+      duplicates: DONE_TWICE,
+    },
+    setups: {
+      'sandbox-uneven': { system: 'A load balancer shares the clients’ jobs among several workers.' },
+      'sandbox-overload': { system: 'A load balancer passes jobs to workers, and clients won’t wait for long.' },
+    },
+    parts: {},
+  },
+  'leader-election': {
+    harms: {
+      openJobs: BACKLOG,
+      jobsLost: LOST,
+      staleWritesAccepted: {
+        title: 'Outdated writes',
+        event: 'an old leader saved {}',
+        none: 'no outdated write was saved',
+        noun: 'outdated write',
+      },
+      jobsDoneTwice: DONE_TWICE,
+      leaderlessMs: DOWNTIME,
+    },
+    setups: {
+      'sandbox-leader': {
+        system: 'Several coordinators stand by, but only one, the leader, hands out jobs to the workers.',
+      },
+    },
+    parts: {
+      'lock-service': 'A lock service decides which coordinator is the leader, and only the leader hands out jobs.',
+      broker: 'One of several coordinators, the leader, takes jobs from a queue and hands them to workers.',
+      storage: 'One of several coordinators, the leader, hands out jobs and notes each one in storage.',
+    },
+  },
+  'replicated-queue': {
+    harms: {
+      clientWaitMs: { ...WAIT, harmIds: ['oldestOpenRequestMs', 'operationLatencyP95Ms', 'leaderlessMs'] },
+      readLatencyLastMs: {
+        title: 'Time for a read',
+        event: 'the slowest read took {}',
+        none: 'reads stayed fast',
+        harmIds: ['operationLatencyP95Ms'],
+      },
+      leaderlessMs: DOWNTIME,
+      jobsOpen: BACKLOG,
+      operationsUnknown: {
+        title: 'Unanswered requests',
+        event: '{} went unanswered',
+        none: 'no request was given up',
+        noun: 'request',
+      },
+      operationsFailed: {
+        title: 'Refused requests',
+        event: '{} {were} refused',
+        noun: 'request',
+        harmIds: ['operationsUnknown', 'leaderlessMs'],
+      },
+      staleReads: {
+        title: 'Reads of an old value',
+        event: '{} returned an old value',
+        noun: 'read',
+        harmIds: ['linearizable'],
+      },
+      jobsDoneTwice: DONE_TWICE,
+      acknowledgedLost: { ...LOST, noun: 'confirmed job', harmIds: ['noJobLost'] },
+      deadLetters: GIVEN_UP,
+    },
+    setups: {
+      'sandbox-raft': {
+        system: 'Several servers keep the same data, and elect one leader to take the clients’ requests.',
+      },
+      'sandbox-reads': {
+        system: 'Clients read and write one value, which several servers keep under one elected leader.',
+      },
+      'sandbox-exactly-once': {
+        system: 'A client sends jobs to a group of servers, and a worker should do each job once.',
+      },
+    },
+    parts: {},
+  },
+  streams: {
+    harms: {
+      lag: { ...BACKLOG, title: 'Records waiting', noun: 'record', harmIds: ['lag', 'longestWaitMs'] },
+      deadLetters: { title: 'Records set aside', event: '{} {were} set aside', noun: 'record' },
+      lost: { ...LOST, title: 'Lost records', noun: 'record' },
+      duplicates: { title: 'Records processed twice', event: '{} {were} processed twice', noun: 'record' },
+    },
+    setups: {
+      'sandbox-stream': { system: 'Consumers work through lists of records in order, and each list has one consumer.' },
+    },
+    parts: {
+      broker: 'A broker keeps lists of records, and consumers work through them in order.',
+      coordinator: 'A coordinator shares lists of records among consumers, which work through them in order.',
+      'result-store': 'Consumers work through lists of records, and save each result in the album.',
+    },
+  },
+  'shared-state': {
+    harms: {
+      unfinished: { ...BACKLOG, harmIds: ['overdue'] },
+      duplicates: DONE_TWICE,
+      lockWaitMs: {
+        title: 'Time spent waiting for locks',
+        event: 'apps waited for each other for {}',
+        none: 'no app waited for another',
+      },
+      stuckLikes: { ...WAIT, harmIds: ['stuckLikes', 'lockWaitMs'] },
+      lostUpdates: { ...LOST, title: 'Lost likes', noun: 'like' },
+      duplicateLikes: { title: 'Likes counted twice', event: '{} {were} counted twice', noun: 'like' },
+      missingRows: {
+        title: 'Jobs without their upload',
+        event: '{} found no upload in the database',
+        none: 'every job found its upload',
+      },
+    },
+    setups: {
+      'sandbox-database': {
+        system: 'Apps pick their jobs from one table in a database.',
+        harms: { forgotten: { title: 'Stuck jobs', event: '{} got stuck' } },
+      },
+      'sandbox-counter': {
+        system: 'Apps count likes by adding 1 to the same number in a database, and send an email for each.',
+        harms: { duplicates: { title: 'Extra emails', event: '{} went out', noun: 'extra email' } },
+      },
+      'sandbox-outbox': {
+        system: 'A web app saves each upload in a database, and sends a job for it to a worker.',
+        harms: {
+          forgotten: {
+            title: 'Uploads without a job',
+            event: '{} never got a job',
+            none: 'no upload was left without a job',
+            noun: 'upload',
+          },
+        },
+      },
+    },
+    parts: {
+      relay: 'A web app saves each upload and its job in a database, and a relay passes the job to a worker.',
+      broker: 'A web app saves each upload in a database, and puts a job for it in a queue.',
+    },
+  },
+};
+
+/** A run and the setup whose meters it has. */
+type Setting = { readonly world: { readonly id: string }; readonly playground: { readonly preset: string } };
+
+/** Undefined for a meter that no client feels. */
+export function findHarmWords({ world, playground }: Setting, { id }: Outcome): HarmWords | undefined {
+  const { harms, setups } = getForWorld(WORDS, world.id);
+  return setups[playground.preset]?.harms?.[id] ?? harms[id];
+}
+
+/** `blamedKinds` are the kinds of process that the story's faults hit. */
+export function getSystemSentence({ world, playground }: Setting, blamedKinds: readonly string[]): string {
+  const { setups, parts } = getForWorld(WORDS, world.id);
+  return blamedKinds.map((kind) => parts[kind]).find(Boolean) ?? setups[playground.preset]!.system;
+}

@@ -1,0 +1,80 @@
+import { greatest } from 'd3-array';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
+import type { Difference } from '../forks/comparison.ts';
+import { WEIGHTS } from '../playback/scoreboard.ts';
+import type { Action } from './actions.ts';
+import { isAimedAt, judgeFix } from './effects.ts';
+import { getSeverity, isGrave, isHarm, isLevel, isTrouble, type MeasuredHarm } from './harms.ts';
+import type { Replay, Replays } from './replays.ts';
+
+/** A harm that only `replay` has, which is the run without these fixes. */
+export type Prevention = MeasuredHarm & {
+  readonly fixes: readonly Action[];
+  readonly replay: Replay;
+  readonly cost: Difference | undefined;
+};
+
+/** A fix in the run shows which harm its author cares about. */
+const AIM_FACTOR = 3;
+/** A fix may trade a harm for a milder one on purpose, as load shedding does. The story is about the first. */
+const TRADE_OFF_FACTOR = 0.01;
+
+/** What a story is about: the `prevention` if there is one, or else the first of the `harms`. */
+export function selectSubject(replays: Replays, askedId: string | undefined) {
+  const isAsked = ({ id }: Outcome) => id === askedId;
+  const isAskedCount = (outcome: Outcome) => isAsked(outcome) && outcome.kind === 'internal' && !isLevel(outcome);
+  const weigh = (harm: MeasuredHarm) =>
+    isAsked(harm.outcome) ? Number.MAX_VALUE : getSeverity(harm) * getInterest(replays, harm.outcome);
+  const measured = replays.run.playground.outcomes
+    .filter((outcome) => isHarm(outcome) || isAskedCount(outcome))
+    .map((outcome) => ({ outcome, amount: replays.measure(outcome, replays.actual).amount }));
+  const harms = measured
+    .filter(({ outcome, amount }) => isTrouble(outcome, amount))
+    .sort((a, b) => weigh(b) - weigh(a));
+  const [worst] = harms;
+
+  // A fix that has worked must not hide a grave harm that it has nothing to do with.
+  const hasPressingHarm = harms.some(({ outcome }) => isGrave(outcome) || isAsked(outcome));
+  const absent = measured.filter((harm) => !harms.includes(harm) && (!hasPressingHarm || isAsked(harm.outcome)));
+  const prevention = greatest(
+    absent.flatMap(({ outcome }) => findPrevention(replays, outcome) ?? []),
+    weigh,
+  );
+  if (prevention === undefined || worst === undefined) return { harms, prevention };
+  const outweighsWorst = weigh(prevention) > weigh(worst) || prevention.cost?.outcome === worst.outcome;
+  return { harms, prevention: outweighsWorst ? prevention : undefined };
+}
+
+/** How much more than its size a harm matters to someone who has tried the run's fixes. */
+function getInterest({ actions, run }: Replays, outcome: Outcome): number {
+  const options = actions.flatMap(({ option }) => option ?? []);
+  const graver = run.playground.outcomes.filter(
+    (other) => isHarm(other) && WEIGHTS[other.kind] > WEIGHTS[outcome.kind],
+  );
+  const isTradeOff = options.some(
+    ({ improves, worsens }) => worsens?.includes(outcome.id) && graver.some(({ id }) => improves?.includes(id)),
+  );
+  if (isTradeOff && outcome.kind === 'refused') return TRADE_OFF_FACTOR;
+  const isCleanedUp = outcome.describeRemaining && actions.some(({ entries }) => entries[0]!.do === 'redrive');
+  const isAimedAt = options.some(({ improves }) => improves?.includes(outcome.id));
+  return isCleanedUp || isAimedAt ? AIM_FACTOR : 1;
+}
+
+function findPrevention(replays: Replays, outcome: Outcome): Prevention | undefined {
+  const respondsToCapacity = isLevel(outcome) || outcome.isOverload;
+  const aimed = replays.actions.filter(
+    ({ kind, option }) => kind === 'fix' && (option ? isAimedAt(replays, option, outcome) : respondsToCapacity),
+  );
+  function tryWithout(fixes: readonly Action[]): Prevention | undefined {
+    const replay = replays.without(fixes);
+    const amount = replay ? replays.measure(outcome, replay).amount : 0;
+    if (replay === undefined || !isTrouble(outcome, amount)) return undefined;
+    const pair = { fixed: replays.actual, unfixed: replay, aims: fixes.at(-1)!.option };
+    const { verdict, horizon, cost } = judgeFix(replays, outcome, pair);
+    return verdict === 'prevented' && horizon === 'total' ? { outcome, amount, fixes, replay, cost } : undefined;
+  }
+  const all = aimed.length > 0 ? tryWithout(aimed) : undefined;
+  if (all === undefined || aimed.length === 1) return all;
+  // One of the latest fixes may have done it alone.
+  return tryWithout([aimed.at(-2)!]) ?? tryWithout([aimed.at(-1)!]) ?? all;
+}

@@ -5,63 +5,96 @@ import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
 import type { WorldView } from '#engine/simulation/kernel/types.ts';
 import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
 import { findLeader, findTarget } from './actionPhrases.ts';
+import type { Action } from './actions.ts';
 import type { SurvivalFindings } from './findings.ts';
+import { isLevel } from './harms.ts';
 import type { Replays } from './replays.ts';
 import type { Still } from './story.ts';
 
-type Survival = Still & { readonly text: string };
+/* Why a run without a harm could cope with its faults. Each reason is a fact of the run, while every meter stayed normal. */
 
+type Reason = { readonly text: string; readonly addresses?: readonly string[] };
+
+const MAX_REASONS = 2;
 /** The kinds of process that share the work among them. */
 const POOLED_KINDS = ['worker', 'consumer', 'app'];
 const CAPACITY_SLIDERS = ['load', 'raft-load', 'job-time', 'workers', 'consumers', 'apps'];
 
-/**
- * Why a run without a harm could cope with its faults, as far as its state right after the last one shows that. Each
- * reason is a fact about that state, together with the fact that every meter stayed normal.
- */
-export function explainSurvival(replays: Replays, { faults, isSlowed }: SurvivalFindings): Survival | undefined {
-  if (isSlowed) return undefined;
-  const { world } = replays.run;
-  const last = faults.at(-1)!;
-  const leaderBefore = findLeader(replays, replays.viewBefore(faults[0]!.atMicros));
-  const hitKinds = faults.map((fault) => {
-    const target = findTarget(replays, fault);
-    return target && replays.viewBefore(fault.atMicros).process(target)?.kind;
-  });
-  const terms = replays.actual.samples
-    .filter(({ atMicros }) => atMicros >= faults[0]!.atMicros - 1)
-    .map(({ values }) => values.get('highestTerm'));
-  const leaderAfter = findLeader(replays, replays.read(replays.actual.last).view);
-  const isLeaderKept = leaderBefore !== undefined && leaderBefore === leaderAfter && terms[0] === terms.at(-1);
-  const atMicros = replays.times.find((micros) => micros > last.atMicros) ?? replays.endMicros;
-  const view = replays.viewAt(atMicros);
-  const name = (addresses: readonly string[]) => withDisplayNames(world, addresses.join(', '));
-
-  const kind = POOLED_KINDS.find((pooled) => getProcesses(view, pooled).length > 0);
-  const isAboutCapacity = faults.every(({ slider }, index) =>
-    slider ? CAPACITY_SLIDERS.includes(slider.id) : kind !== undefined && hitKinds[index] === kind,
-  );
-  if (isLeaderKept && !isAboutCapacity) {
-    const subject = name([leaderBefore]);
-    return { atMicros, subject, text: `${capitalize(subject)} ${explainLeader(view, leaderBefore)}.` };
-  }
-  if (kind === undefined) return undefined;
-  const pool = getProcesses(view, kind);
-  const running = pool.filter(({ status }) => status === 'up');
-  if (!isAboutCapacity || running.length === 0) return undefined;
-  const who = `${running.length < pool.length ? 'other ' : ''}${running.length > 1 ? formatCounted(running.length, kind) : kind}`;
-  const subject = name(running.map(({ address }) => address));
-  return { atMicros, subject, text: `The ${who} still had enough capacity to keep up with the load.` };
+/** Undefined unless each fault has a reason. */
+export function explainSurvival(replays: Replays, findings: SurvivalFindings): (Still & Reason) | undefined {
+  const { faults } = findings;
+  const atMicros = replays.times.find((micros) => micros > faults.at(-1)!.atMicros) ?? replays.endMicros;
+  const reasons = faults.flatMap((fault) => findReason(replays, findings, fault) ?? []);
+  if (reasons.length < faults.length) return undefined;
+  const texts = [...new Set(reasons.map(({ text }) => text))].slice(-MAX_REASONS);
+  const subject = withDisplayNames(replays.run.world, reasons.flatMap(({ addresses = [] }) => addresses).join(', '));
+  return { atMicros, subject, text: texts.join(' ') };
 }
 
-function explainLeader(view: WorldView, leader: string): string {
+function findReason(replays: Replays, findings: SurvivalFindings, fault: Action): Reason | undefined {
+  const { do: verb, parameter } = fault.entries.at(-1)!;
+  const target = findTarget(replays, fault);
+  const hitKind = target && replays.viewBefore(fault.atMicros).process(target)?.kind;
+  const hasEntry = (kind: string) =>
+    replays.record(replays.endMicros).entries.some((entry) => entry.kind === kind && entry.atMicros >= fault.atMicros);
+  const losesMessages = ['cut', 'partition', 'drop'].includes(verb) || parameter === 'messageLossProbability';
+  const delaysMessages = ['slow', 'slowLink', 'delay'].includes(verb) || parameter === 'linkMs';
+
+  if (losesMessages && !hasEntry('messageDropped'))
+    return { text: verb === 'cut' ? 'No message needed that link.' : 'No message happened to get lost.' };
+  if (findings.isSlowed) return losesMessages || delaysMessages ? explainSlowdown(replays) : undefined;
+  if (fault.row) return { text: `“${fault.row.label}” is there for ${fault.row.against}, and this run didn’t depend on it.` };
+  if (POOLED_KINDS.includes(hitKind ?? '') || CAPACITY_SLIDERS.includes(fault.slider?.id ?? ''))
+    return explainCapacity(replays, findings, fault);
+  if (parameter === 'failureProbability')
+    return { text: hasEntry('workFailed') ? 'Some attempts failed, but no job ran out of tries.' : 'No attempt happened to fail.' };
+  const leader = hitKind === 'server' || hitKind === 'coordinator' || !hitKind ? explainLeader(replays, fault) : undefined;
+  if (leader) return leader;
+  if (findings.harmAhead) return { text: 'The run ended before that could hold up much work.' };
+  if (losesMessages) return { text: 'The lost messages were sent again, or weren’t needed.' };
+  if (delaysMessages) return { text: 'Each job took longer, but not so long that jobs piled up.' };
+  return hitKind ? { text: 'Little work had to wait for it, so the rest of the system could go on.' } : undefined;
+}
+
+function explainSlowdown(replays: Replays): Reason | undefined {
+  if (getProcesses(replays.read(replays.actual.last).view, 'client').length === 0) return undefined;
+  return { text: 'A client waits for each answer before it sends its next request. Answers took longer, so it sent fewer.' };
+}
+
+function explainCapacity(replays: Replays, { harmAhead }: SurvivalFindings, fault: Action): Reason | undefined {
+  if (harmAhead) return isLevel(harmAhead) ? { text: 'Work piles up slowly at first, so there isn’t much of it yet.' } : undefined;
+  const view = replays.viewAt(replays.times.find((micros) => micros > fault.atMicros) ?? replays.endMicros);
+  const kind = POOLED_KINDS.find((pooled) => getProcesses(view, pooled).length > 0);
+  if (kind === undefined) return { text: 'The servers could still keep up with the load.' };
+  const pool = getProcesses(view, kind);
+  const addresses = pool.filter(({ status }) => status === 'up').map(({ address }) => address);
+  if (addresses.length === 0) return { text: `Little work was waiting while no ${kind} was running.` };
+  const others = `other ${addresses.length > 1 ? formatCounted(addresses.length, kind) : kind}`;
+  const who = addresses.length < pool.length ? others : `${kind}${pool.length > 1 ? 's' : ''}`;
+  return { addresses, text: `The ${who} had enough spare time to keep up with the load.` };
+}
+
+/** Undefined if the run has no leader, or has had an election since the fault. */
+function explainLeader(replays: Replays, fault: Action): Reason | undefined {
+  const leader = findLeader(replays, replays.viewBefore(fault.atMicros));
+  const terms = replays.actual.samples
+    .filter(({ atMicros }) => atMicros >= fault.atMicros - 1)
+    .map(({ values }) => values.get('highestTerm'));
+  const isKept = leader === findLeader(replays, replays.read(replays.actual.last).view) && terms[0] === terms.at(-1);
+  if (leader === undefined || !isKept) return undefined;
+  const view = replays.viewAt(replays.times.find((micros) => micros > fault.atMicros) ?? replays.endMicros);
+  const name = capitalize(withDisplayNames(replays.run.world, leader));
+  return { addresses: [leader], text: `${name} stayed the leader, ${describeHold(view, leader)}.` };
+}
+
+function describeHold(view: WorldView, leader: string): string {
   const servers = getProcesses(view, 'server');
-  if (servers.length === 0) return 'stayed the leader, so it could keep assigning jobs';
+  if (servers.length === 0) return 'so it could keep handing out jobs';
   const healthy = servers.filter(
     ({ address, status, slowFactor }) =>
       status === 'up' && slowFactor === 1 && areConnected(view.rules(), leader, address),
   );
   const hasSpareServers = healthy.length < servers.length && 2 * healthy.length > servers.length;
-  if (!hasSpareServers) return 'stayed the leader, because enough of its heartbeats still arrived in time';
-  return `stayed the leader, because Raft needs only a majority, and ${healthy.length} of the ${servers.length} servers were still healthy`;
+  if (!hasSpareServers) return 'because enough of the other servers kept hearing from it in time';
+  return `because it needs only a majority, and ${healthy.length} of the ${servers.length} servers were still healthy`;
 }

@@ -1,0 +1,108 @@
+import { scaleLinear } from 'd3-scale';
+import { area, curveStepAfter, line } from 'd3-shape';
+import type { CSSProperties } from 'react';
+import { formatMoment } from '#common/format/clock.ts';
+import { maxOf } from '#common/utils/math.ts';
+import type { Chart, ChartLine } from '#runs/stories/story.ts';
+import { keepNumbersAttached } from '../screens/screenParts.ts';
+import styles from './StoryChart.module.css';
+
+/* The shapes are drawn in a square of 100 units that stretches to fit, and the texts are HTML, so they keep their size. */
+
+/** In percent of the plot's height. Closer figures would overlap. */
+const MIN_FIGURE_DISTANCE = 22;
+
+type ToPercent = (micros: number) => number;
+
+/** One harm over time. Orange is the run without the fix, and green is the run with it. */
+export function StoryChart({ chart }: { readonly chart: Chart }) {
+  const { title, times, lines, marks, description } = chart;
+  const toX = scaleLinear([times[0]!, times.at(-1)!], [0, 100]).clamp(true);
+  const hasFix = lines.some(({ kind }) => kind === 'withoutFix');
+  const getTone = ({ kind }: ChartLine) => (kind === 'cost' ? kind : kind === 'withFix' || (kind === 'actual' && hasFix) ? 'good' : 'bad');
+  const Plot = lines[0]!.gaps ? Gaps : Lines;
+  return (
+    <div className={styles.chart} role="img" aria-label={description} data-chart="">
+      <b>{title}</b>
+      <div className={styles.frame}>
+        {marks.map(({ kind, atMicros, label }, index) => {
+          const x = toX(atMicros);
+          return (
+            <div key={index} className={styles.mark} data-mark={kind} data-flipped={x > 55 || undefined} style={{ '--x': `${x}%`, '--row': index + 1 } as CSSProperties}>
+              <span>{keepNumbersAttached(label)}</span>
+            </div>
+          );
+        })}
+        <Plot {...{ chart, toX, getTone }} />
+      </div>
+      <div className={styles.legend}>
+        <span>{keepNumbersAttached(formatMoment(times[0]!))}</span>
+        <span>
+          {!lines[0]!.gaps && lines.length > 1 && lines.map((each) => (
+            <span key={each.kind} className={styles.key} data-line={each.kind} data-tone={getTone(each)}>
+              {each.label}
+            </span>
+          ))}
+        </span>
+        <span>{keepNumbersAttached(formatMoment(times.at(-1)!))}</span>
+      </div>
+    </div>
+  );
+}
+
+type PlotProps = { readonly chart: Chart; readonly toX: ToPercent; getTone(line: ChartLine): string };
+
+function Lines({ chart: { times, lines }, toX, getTone }: PlotProps) {
+  const toY = scaleLinear([0, maxOf([1, ...lines.flatMap(({ values }) => values)])], [100, 0]);
+  const getX = (_: number, index: number) => toX(times[index]!);
+  const toLine = line<number>(getX, (value) => toY(value)).curve(curveStepAfter);
+  const toArea = area<number>(getX, 100, (value) => toY(value)).curve(curveStepAfter);
+  // A figure stands at the height of its total or peak, unless a higher one is in the way.
+  let lowestY = -MIN_FIGURE_DISTANCE;
+  const figures = lines
+    .map((each) => ({ each, y: toY(maxOf(each.values)) }))
+    .sort((a, b) => a.y - b.y)
+    .map(({ each, y }, index) => {
+      lowestY = Math.min(Math.max(y, lowestY + MIN_FIGURE_DISTANCE), 100 - (lines.length - 1 - index) * MIN_FIGURE_DISTANCE);
+      return { each, y: lowestY };
+    });
+  return (
+    <div className={styles.plot}>
+      <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+        {lines.map((each) => (
+          <g key={each.kind} data-line={each.kind} data-tone={getTone(each)}>
+            {each.kind === 'actual' && <path className={styles.area} d={toArea(each.values)!} />}
+            <path className={styles.line} d={toLine(each.values)!} />
+          </g>
+        ))}
+      </svg>
+      {figures.map(({ each, y }) => (
+        <b key={each.kind} className={styles.figure} data-tone={getTone(each)} style={{ top: `${y}%` }}>
+          {keepNumbersAttached(each.figure)}
+        </b>
+      ))}
+    </div>
+  );
+}
+
+/** For each run, a green strip with an orange gap wherever it had no leader. */
+function Gaps({ chart: { lines }, toX }: PlotProps) {
+  return (
+    <div className={styles.strips}>
+      {lines.map(({ kind, label, gaps, figure }) => (
+        <div key={kind} className={styles.strip}>
+          {gaps!.map(({ fromMicros, toMicros }) => (
+            <i key={fromMicros} style={{ left: `${toX(fromMicros)}%`, width: `${toX(toMicros) - toX(fromMicros)}%` }} />
+          ))}
+          <b className={styles.figure} data-tone={gaps!.length > 0 ? 'bad' : 'good'}>
+            {keepNumbersAttached(figure)}
+          </b>
+          {lines.length > 1 && <span>{label}</span>}
+        </div>
+      ))}
+      <span>
+        <span className={styles.swatch} data-tone="good">a leader</span> <span className={styles.swatch} data-tone="bad">no leader</span>
+      </span>
+    </div>
+  );
+}

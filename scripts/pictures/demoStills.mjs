@@ -43,7 +43,7 @@ async function placeSideBySide(browser, pngs) {
  */
 export async function captureStory(browser, site) {
   const page = await openPage(browser, site + STORY_LINK, { viewport: { width: 1280, height: 540 } });
-  await page.getByRole('button', { name: 'Watch it', disabled: false }).waitFor();
+  await page.getByRole('button', { name: 'Watch it happen', disabled: false }).waitFor();
   await delay(SETTLE_MS);
   const screenshot = await page.screenshot();
   await page.close();

@@ -26,7 +26,7 @@ export function tellHarm({ run }: Replays, outcome: Outcome, amount: number, isS
   const { event, none, noun = 'job' } = words;
   if (amount === 0 && none) return none;
   const figure = outcome.unit ? formatOutcome(outcome, amount) : formatCounted(amount, noun);
-  const subject = amount === 0 ? `no ${noun}s` : `${isSmall ? 'only ' : ''}${figure}`;
+  const subject = amount === 0 ? `no ${noun}s` : `${isSmall && !isLevel(outcome) ? 'only ' : ''}${figure}`;
   return event.replace('{}', subject).replace('{were}', amount === 1 ? 'was' : 'were');
 }
 

@@ -96,7 +96,7 @@ function describeResult(replays: Replays, { replay, horizon, evidence }: Cure): 
   const result = `With that, ${tellHarm(replays, outcome, amount, isSmaller && horizon !== 'ahead' && horizon !== 'end')}`;
   if (horizon === 'total') return `${result}.`;
   if (horizon === 'end') return `${result} too. ${describeEnd(replays, evidence)}`;
-  return `${result} in that time. ${horizon === 'ahead' ? describeAhead(replays, evidence) : describeRepaired(evidence)}`;
+  return `${result} so far. ${horizon === 'ahead' ? describeAhead(replays, evidence) : describeRepaired(evidence)}`;
 }
 
 const contrast = ({ outcome, amount, other }: Difference): string =>
@@ -109,7 +109,7 @@ const describeAhead = ({ aheadMicros }: Replays, evidence: Difference): string =
   `Another ${formatMoment(aheadMicros)} later, it’s ${contrast(evidence)}.`;
 
 const describeRepaired = (evidence: Difference): string =>
-  `If the fault then ends, the final count is ${contrast(evidence)}.`;
+  `If the fault ends there, it’s ${contrast(evidence)} in all.`;
 
 function describeCost(replays: Replays, cost: Difference | undefined): string | undefined {
   if (cost === undefined) return undefined;

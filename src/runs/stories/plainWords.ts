@@ -28,7 +28,7 @@ type WorldWords = {
 const LOST = { title: 'Lost jobs', event: '{} {were} lost' };
 const DONE_TWICE = { title: 'Jobs done twice', event: '{} {were} done twice' };
 const GIVEN_UP = { title: 'Jobs given up', event: 'workers gave up on {}', none: 'no job was given up' };
-const BACKLOG = { title: 'Unfinished jobs', event: 'the backlog reached {}', none: 'the backlog stayed small' };
+const BACKLOG = { title: 'Unfinished jobs', event: 'up to {} {were} waiting', none: 'no work piled up' };
 const WAIT = { title: 'Longest wait', event: 'the longest wait reached {}', none: 'waits stayed short' };
 const DOWNTIME = {
   title: 'Time without a leader',

@@ -43,12 +43,18 @@ function findReason(replays: Replays, findings: SurvivalFindings, fault: Action)
   if (losesMessages && !hasEntry('messageDropped'))
     return { text: verb === 'cut' ? 'No message needed that link.' : 'No message happened to get lost.' };
   if (findings.isSlowed) return losesMessages || delaysMessages ? explainSlowdown(replays) : undefined;
-  if (fault.row) return { text: `“${fault.row.label}” is there for ${fault.row.against}, and this run didn’t depend on it.` };
+  if (fault.row)
+    return { text: `“${fault.row.label}” is there for ${fault.row.against}, and this run didn’t depend on it.` };
   if (POOLED_KINDS.includes(hitKind ?? '') || CAPACITY_SLIDERS.includes(fault.slider?.id ?? ''))
     return explainCapacity(replays, findings, fault);
   if (parameter === 'failureProbability')
-    return { text: hasEntry('workFailed') ? 'Some attempts failed, but no job ran out of tries.' : 'No attempt happened to fail.' };
-  const leader = hitKind === 'server' || hitKind === 'coordinator' || !hitKind ? explainLeader(replays, fault) : undefined;
+    return {
+      text: hasEntry('workFailed')
+        ? 'Some attempts failed, but no job ran out of tries.'
+        : 'No attempt happened to fail.',
+    };
+  const leader =
+    hitKind === 'server' || hitKind === 'coordinator' || !hitKind ? explainLeader(replays, fault) : undefined;
   if (leader) return leader;
   if (findings.harmAhead) return { text: 'The run ended before that could hold up much work.' };
   if (losesMessages) return { text: 'The lost messages were sent again, or weren’t needed.' };
@@ -58,11 +64,14 @@ function findReason(replays: Replays, findings: SurvivalFindings, fault: Action)
 
 function explainSlowdown(replays: Replays): Reason | undefined {
   if (getProcesses(replays.read(replays.actual.last).view, 'client').length === 0) return undefined;
-  return { text: 'A client waits for each answer before it sends its next request. Answers took longer, so it sent fewer.' };
+  return {
+    text: 'A client waits for each answer before it sends its next request. Answers took longer, so it sent fewer.',
+  };
 }
 
 function explainCapacity(replays: Replays, { harmAhead }: SurvivalFindings, fault: Action): Reason | undefined {
-  if (harmAhead) return isLevel(harmAhead) ? { text: 'Work piles up slowly at first, so there isn’t much of it yet.' } : undefined;
+  if (harmAhead)
+    return isLevel(harmAhead) ? { text: 'Work piles up slowly at first, so there isn’t much of it yet.' } : undefined;
   const view = replays.viewAt(replays.times.find((micros) => micros > fault.atMicros) ?? replays.endMicros);
   const kind = POOLED_KINDS.find((pooled) => getProcesses(view, pooled).length > 0);
   if (kind === undefined) return { text: 'The servers could still keep up with the load.' };

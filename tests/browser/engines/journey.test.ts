@@ -178,7 +178,7 @@ describe.each(ENGINES.map((engine) => [engine.name, engine] as const))('%s', (_,
     await page.click('button', /^Share/);
     await page.waitFor('dialog a', /^Open the story/);
     await page.goto(await page.evaluate(() => document.querySelector<HTMLInputElement>('dialog [readonly]')!.value));
-    await page.waitFor('[data-story="summary"] button', /^Watch it/);
+    await page.waitFor('[data-story="summary"] button', /^Watch it happen/);
     const story = draftStory(requestLink(await page.evaluate(() => location.hash)));
     const getTexts = (selector: string) =>
       page.evaluate(
@@ -187,7 +187,7 @@ describe.each(ENGINES.map((engine) => [engine.name, engine] as const))('%s', (_,
       );
     expect(await getTexts('[data-story] [aria-live] > h2')).toEqual([story.headline]);
 
-    await page.click('button', /^Watch it/);
+    await page.click('button', /^Watch it happen/);
     await page.waitFor('[data-story="steps"] [data-address]', /crashed/);
     await waitUntil('the comparison', async () => {
       await page.type('body', Key.pageDown);

@@ -61,11 +61,11 @@ test('it continues a dare with its run, and a story at its screen', async ({ ope
   expect(page.url()).toMatch(/do=crash.*dare=/);
 
   await page.evaluate(() => location.assign('#/story?s=sandbox-raft&r=7&do=crash:leader@841.66&t=4000&e=7'));
-  await button(page, 'Watch it').click();
+  await button(page, 'Watch it happen').click();
   await button(page, 'Back').waitFor();
   await continueFromHome(page, /^Continue your story/);
   await button(page, 'Back').click();
-  await button(page, 'Watch it').waitFor();
+  await button(page, 'Watch it happen').waitFor();
 });
 
 // The limits are the heights of 1.10.0's front page.

@@ -94,7 +94,7 @@ test.for([false, true])('what is sent or stored has names only on request: %s', 
   await waitForIdle(page);
   const storyLink = new URL(page.url()).hash;
   const { page: reader } = await open(storyLink, PHONE);
-  await button(reader, '(Watch it|Skip the bet)').click();
+  await button(reader, '(Watch it happen|Skip the bet)').click();
   await reader.getByText('It began here.').first().waitFor();
   const stored = await page.evaluate(() => JSON.stringify([localStorage, sessionStorage, history.state]));
   expect(stored).toContain('arrivals');

@@ -33,7 +33,7 @@ test.for([LAPTOP, PHONE])(
 
     const { page } = await open(url.slice(url.indexOf('#')), device);
     expect(await headline(page).textContent()).toBe(promised);
-    await page.getByRole('link', { name: 'Take over' }).click();
+    await page.getByRole('link', { name: 'Try it yourself' }).click();
     await expectInView(whatHappened(page));
     await expect.poll(() => getPositionMicros(page)).toBe(44_000_000);
     await expectAbsent(page.locator('[data-dare], [data-dare-line]'));

@@ -19,7 +19,7 @@ const STORY = SHARED_LINKS['two-workers'].replace('#/play', '#/story');
 const headline = (page: Page) => page.getByRole('heading', { name: /89.timeouts/ });
 const screen = (page: Page, name: string) => page.locator(`[data-story="${name}"]`);
 const steps = (page: Page) => screen(page, 'steps').locator('ol > li');
-const takeOver = (page: Page) => page.getByRole('link', { name: 'Take over' });
+const takeOver = (page: Page) => page.getByRole('link', { name: 'Try it yourself' });
 
 async function pressUntilComparison(page: Page): Promise<void> {
   for (let count = 0; count < 6; count++) await page.keyboard.press('PageDown');
@@ -34,7 +34,7 @@ test.for([LAPTOP, PHONE])(
     await expectInView(takeOver(page));
     expect(await findAccessibilityViolations(page)).toEqual([]);
 
-    await button(page, 'Watch it').click();
+    await button(page, 'Watch it happen').click();
     await steps(page).first().waitFor();
     const firstCount = await steps(page).count();
     await page.keyboard.press('PageDown');

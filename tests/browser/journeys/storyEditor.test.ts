@@ -149,14 +149,14 @@ test('stories with the same words stay apart, and each keeps its key', async ({ 
   const [newer] = await listStories(page).allInnerTexts();
   await listStories(page).last().click();
   await button(page, 'Read it').click();
-  await button(page, 'Watch it').click();
+  await button(page, 'Watch it happen').click();
   await edit(page);
   await field(page, 'Headline').fill('The older one');
 
   // The reader's page and the player still have the earlier wording.
   await page.goBack();
   await page.goBack();
-  await page.getByRole('link', { name: 'Take over' }).press('Enter');
+  await page.getByRole('link', { name: 'Try it yourself' }).press('Enter');
   await page.getByRole('link', { name: /^Back to your story/ }).click();
   expect(await field(page, 'Headline').inputValue()).toBe('The older one');
   expect(await button(page, 'Still true').count()).toBe(0);
@@ -177,7 +177,7 @@ test('a reader keeps their bet, and a run that they change loses its headline an
   await screen(reader, 'steps').waitFor();
   await waitForIdle(reader);
   for (let count = 0; count < 8; count++) await reader.keyboard.press('PageDown');
-  await reader.getByRole('link', { name: /^Take over/ }).press('Enter');
+  await reader.getByRole('link', { name: 'Try it yourself' }).press('Enter');
   await waitForPlayer(reader);
   await reader.getByRole('switch', { name: /^Idempotent/ }).click();
   const changed = await getAddress(reader);
@@ -253,7 +253,7 @@ test('a story that is too long for a link becomes a file', async ({ open }) => {
   const { page: reader } = await open('#/', LAPTOP);
   await dropFileOnPage(reader, 'story.json', file);
   await heading(reader, HEADLINE).waitFor();
-  await reader.getByRole('link', { name: 'Take over' }).click();
+  await reader.getByRole('link', { name: 'Try it yourself' }).click();
   await waitForPlayer(reader);
 });
 
@@ -267,7 +267,7 @@ test.for(['your-queue', 'noisy-tenant'])(
     await button(page, 'Add a step at 3 s').click();
     await page.keyboard.type('It began here.');
     const { page: reader } = await open(await getAddress(page), PHONE);
-    await button(reader, '(Watch it|Skip the bet)').click();
+    await button(reader, '(Watch it happen|Skip the bet)').click();
     await screen(reader, 'steps').getByText('It began here.').waitFor();
     expect(await getHorizontalOverflow(reader)).toBe(0);
   },

@@ -101,6 +101,18 @@ it.each([
   expect(compare([PARKED], toPeriod(own), toPeriod(without), REPAIR)).toMatchObject([expected]);
 });
 
+it.each([
+  ['moved', { late: 51, refused: 21 }],
+  ['improved', { late: 51, refused: 21, done: 40 }],
+  ['improved', { late: 51, refused: 10 }],
+])('calls 72 timeouts %s if the fix gives %j', (verdict, own) => {
+  const outcomes = OUTCOMES.map((outcome) =>
+    outcome.id === 'late' ? { ...outcome, isOverload: true as const } : outcome,
+  );
+  const differences = compare(outcomes, endingAt(own), endingAt({ late: 72 }), choose({ improves: ['late'] }));
+  expect(differences.find(({ outcome }) => outcome.id === 'late')!.verdict).toBe(verdict);
+});
+
 it('counts a known total of time as a price, even after a kill', () => {
   const downtime = { ...PARKED, unit: 'ms' } as const;
   const intent = afterKill(choose({ worsens: ['parked'] }));

@@ -12,6 +12,11 @@ import styles from './StoryChart.module.css';
 /** In percent of the plot's height. Closer figures would overlap. */
 const MIN_FIGURE_DISTANCE = 22;
 
+const GAP_KEYS = [
+  { kind: 'strip', tone: 'good', label: 'a leader' },
+  { kind: 'strip', tone: 'bad', label: 'no leader' },
+];
+
 type ToPercent = (micros: number) => number;
 
 /** One harm over time. Orange is the run without the fix, and green is the run with it. */
@@ -19,8 +24,11 @@ export function StoryChart({ chart }: { readonly chart: Chart }) {
   const { title, times, lines, marks, description } = chart;
   const toX = scaleLinear([times[0]!, times.at(-1)!], [0, 100]).clamp(true);
   const hasFix = lines.some(({ kind }) => kind === 'withoutFix');
-  const getTone = ({ kind }: ChartLine) => (kind === 'cost' ? kind : kind === 'withFix' || (kind === 'actual' && hasFix) ? 'good' : 'bad');
+  const getTone = ({ kind }: ChartLine) =>
+    kind === 'cost' ? kind : kind === 'withFix' || (kind === 'actual' && hasFix) ? 'good' : 'bad';
   const Plot = lines[0]!.gaps ? Gaps : Lines;
+  const lineKeys = lines.length > 1 ? lines.map((each) => ({ ...each, tone: getTone(each) })) : [];
+  const keys = lines[0]!.gaps ? GAP_KEYS : lineKeys;
   return (
     <div className={styles.chart} role="img" aria-label={description} data-chart="">
       <b>{title}</b>
@@ -28,7 +36,13 @@ export function StoryChart({ chart }: { readonly chart: Chart }) {
         {marks.map(({ kind, atMicros, label }, index) => {
           const x = toX(atMicros);
           return (
-            <div key={index} className={styles.mark} data-mark={kind} data-flipped={x > 55 || undefined} style={{ '--x': `${x}%`, '--row': index + 1 } as CSSProperties}>
+            <div
+              key={index}
+              className={styles.mark}
+              data-mark={kind}
+              data-flipped={x > 55 || undefined}
+              style={{ '--x': `${x}%`, '--row': index + 1 } as CSSProperties}
+            >
               <span>{keepNumbersAttached(label)}</span>
             </div>
           );
@@ -38,9 +52,9 @@ export function StoryChart({ chart }: { readonly chart: Chart }) {
       <div className={styles.legend}>
         <span>{keepNumbersAttached(formatMoment(times[0]!))}</span>
         <span>
-          {!lines[0]!.gaps && lines.length > 1 && lines.map((each) => (
-            <span key={each.kind} className={styles.key} data-line={each.kind} data-tone={getTone(each)}>
-              {each.label}
+          {keys.map(({ kind, tone, label }) => (
+            <span key={label} className={styles.key} data-line={kind} data-tone={tone}>
+              {label}
             </span>
           ))}
         </span>
@@ -63,7 +77,10 @@ function Lines({ chart: { times, lines }, toX, getTone }: PlotProps) {
     .map((each) => ({ each, y: toY(maxOf(each.values)) }))
     .sort((a, b) => a.y - b.y)
     .map(({ each, y }, index) => {
-      lowestY = Math.min(Math.max(y, lowestY + MIN_FIGURE_DISTANCE), 100 - (lines.length - 1 - index) * MIN_FIGURE_DISTANCE);
+      lowestY = Math.min(
+        Math.max(y, lowestY + MIN_FIGURE_DISTANCE),
+        100 - (lines.length - 1 - index) * MIN_FIGURE_DISTANCE,
+      );
       return { each, y: lowestY };
     });
   return (
@@ -100,9 +117,6 @@ function Gaps({ chart: { lines }, toX }: PlotProps) {
           {lines.length > 1 && <span>{label}</span>}
         </div>
       ))}
-      <span>
-        <span className={styles.swatch} data-tone="good">a leader</span> <span className={styles.swatch} data-tone="bad">no leader</span>
-      </span>
     </div>
   );
 }

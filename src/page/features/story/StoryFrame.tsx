@@ -10,8 +10,8 @@ import { type PictureProps, StoryPicture } from './StoryPicture.tsx';
 
 type Props = PictureProps & {
   readonly request: StoryRequest;
-  /** The run plays to the moment of `steps`, and jumps to any other. */
-  readonly screen: 'bet' | 'summary' | 'steps' | 'comparison' | 'editor';
+  /** The run plays to the moment of `steps` or the `secondAct`, and jumps to any other. */
+  readonly screen: 'bet' | 'summary' | 'steps' | 'secondAct' | 'comparison' | 'editor';
   readonly still: Still & { readonly targets?: readonly string[] };
   readonly progress?: { readonly value: number; readonly max: number };
   readonly title?: ReactNode;
@@ -30,7 +30,8 @@ export function StoryFrame(props: Props) {
   const { atMicros, targets = [] } = still;
   const text = useRef<HTMLDivElement>(null);
   const group = useFocusRecovery(progress?.value);
-  const plays = screen === 'steps' && !window.matchMedia?.('(prefers-reduced-motion: reduce)').matches;
+  const hasSteps = screen === 'steps' || screen === 'secondAct';
+  const plays = hasSteps && !window.matchMedia?.('(prefers-reduced-motion: reduce)').matches;
 
   useLayoutEffect(() => {
     if (screen !== 'steps') text.current!.scrollTop = 0;
@@ -59,7 +60,7 @@ export function StoryFrame(props: Props) {
         <div className={styles.sides}>
           {SIDES.slice(0, scenario.compare ? 2 : 1).map((side) => (
             <StoryPicture
-              key={JSON.stringify([side, scenario.names, scenario.untilMs])}
+              key={JSON.stringify([side, screen === 'secondAct', scenario.names, scenario.untilMs])}
               scenario={getSideScenario(scenario, side)}
               label={scenario.compare?.[side].label}
               {...{ isPlayground, atMicros, plays, targets, hiddenParts, onPoint }}

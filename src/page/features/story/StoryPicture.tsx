@@ -34,7 +34,7 @@ type Props = PictureProps & {
 
 /** One run at a story's moment. */
 export function StoryPicture({ scenario, isPlayground, label, atMicros, plays, targets, hiddenParts, onPoint }: Props) {
-  const [playhead] = useState(() => createPlayhead(scenario, isPlayground, atMicros));
+  const [playhead] = useState(() => createPlayhead(scenario, isPlayground, plays ? 0 : atMicros));
   const isStill = !useStore(playhead.store, isPlaying);
   const hasArrived = useStore(playhead.store, ({ micros, isSeeking }) => micros === atMicros && !isSeeking);
   const [controller, setController] = useState<SceneController>();

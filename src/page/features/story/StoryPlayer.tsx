@@ -18,6 +18,7 @@ import type { StoryDraft } from '../session/analysis/useStory.ts';
 import { Comparison } from './Comparison.tsx';
 import { editStory, openOwnStory, readOwnStoryKey, STORY_STATE_KEY } from './editStory.ts';
 import type { OpenedStory } from './openedStory.ts';
+import { SecondActSteps } from './SecondActSteps.tsx';
 import { StepList } from './StepList.tsx';
 import styles from './Story.module.css';
 import { StoryFrame } from './StoryFrame.tsx';
@@ -47,21 +48,28 @@ const NEW_TAB = { target: '_blank', rel: 'noopener' };
 
 const toIndex = (value: unknown) => (Number.isInteger(value) ? Math.max(0, Number(value)) : undefined);
 
-/** `chosen` is the reader's bet. */
-type Place = { readonly index: number; readonly chosen: number | undefined };
+/** `chosen` is the reader's bet. A reader who `hasJumped` went from the summary straight to the second act. */
+type Place = { readonly index: number; readonly chosen: number | undefined; readonly hasJumped?: boolean };
 
 /** The entries from before the bet don't have it, so `earlierBet` stays. */
 function readPlace(earlierBet?: number): Place {
   const state = readScreenState(STORY_STATE_KEY);
-  return { index: toIndex(state?.index) ?? 0, chosen: earlierBet ?? toIndex(state?.chosen) };
+  return {
+    index: toIndex(state?.index) ?? 0,
+    chosen: earlierBet ?? toIndex(state?.chosen),
+    hasJumped: state?.hasJumped === true,
+  };
 }
 
-const toEntryState = ({ index, chosen }: Place) => ({ index, chosen, key: readOwnStoryKey() });
+const toEntryState = ({ index, chosen, hasJumped }: Place) => ({ index, chosen, hasJumped, key: readOwnStoryKey() });
 
 /** The number of the screen and the reader's bet, which Back and a reload restore. */
 function usePlace(hasHistory: boolean) {
   const [store] = useState(() =>
-    createStore(() => ({ ...(hasHistory ? readPlace() : { index: 0, chosen: undefined }), isRestored: true })),
+    createStore<Place & { readonly isRestored: boolean }>(() => ({
+      ...(hasHistory ? readPlace() : { index: 0, chosen: undefined }),
+      isRestored: true,
+    })),
   );
   useLayoutEffect(() => {
     if (!hasHistory) return;
@@ -78,7 +86,12 @@ function usePlace(hasHistory: boolean) {
       screens.stop();
     };
   }, [store, hasHistory]);
-  const goTo = (index: number) => store.setState({ index, isRestored: false });
+  const goTo = (index: number) =>
+    store.setState(({ index: from, hasJumped }) => ({
+      index,
+      hasJumped: index > 0 && (hasJumped || index > from + 1),
+      isRestored: false,
+    }));
   const bet = (chosen: number) => store.setState({ index: 1, chosen, isRestored: false });
   return { ...useStore(store), goTo, bet, guardClick: useDoubleTapGuard(store.subscribe) };
 }
@@ -88,7 +101,7 @@ export function StoryPlayer({ opened, stops, story, hasFailed, isEmbedded, siteM
   const { request, view, isPlayground } = opened;
   const { scenario, endMicros } = request;
   const { lang } = scenario;
-  const { index: savedIndex, chosen, isRestored, goTo, bet, guardClick } = usePlace(!isEmbedded);
+  const { index: savedIndex, chosen, hasJumped, isRestored, goTo, bet, guardClick } = usePlace(!isEmbedded);
   const { screens, steps, headline, why, help, isAuthored, hasByline, staleCount } = useMemo(
     () => tellStory(opened, stops, story),
     [opened, stops, story],
@@ -99,15 +112,18 @@ export function StoryPlayer({ opened, stops, story, hasFailed, isEmbedded, siteM
   const lacksSteps = isDrafting && (stops?.some(({ drafted, stale }) => drafted || stale) ?? true);
   const index = lacksSteps ? 0 : Math.min(savedIndex, lastIndex);
   const shown = screens[index]!;
-  const screen = typeof shown === 'number' ? 'steps' : shown;
-  const hasBet = screens[0] === 'bet';
+  const screen = shown.kind;
+  const hasBet = screens[0]!.kind === 'bet';
+  const act = story?.secondAct;
+  const actIndex = screens.findIndex(({ kind }) => kind === 'secondAct');
+  const actLabel = `Watch it with ${act?.fixName}`;
   const isLast = index === lastIndex && !isDrafting;
   const canGoOn = index < lastIndex && !lacksSteps;
   const next = canGoOn ? () => goTo(index + 1) : undefined;
-  const back = index > 0 ? () => goTo(index - 1) : undefined;
+  const back = index > 0 ? () => goTo(hasJumped && index === actIndex ? 0 : index - 1) : undefined;
   const linkProps = isEmbedded ? NEW_TAB : {};
   const topic = hasBet ? scenario.question : (headline ?? story?.headline);
-  const takeOverMs = typeof shown === 'number' ? microsToMs(shown) : view.viewMs;
+  const takeOverMs = shown.kind === 'steps' ? microsToMs(shown.atMicros) : view.viewMs;
   const runHref = useMemo(
     () => createAddress(scenario, { ...view, viewMs: takeOverMs })!,
     [scenario, view, takeOverMs],
@@ -132,7 +148,10 @@ export function StoryPlayer({ opened, stops, story, hasFailed, isEmbedded, siteM
 
   const summaryStill = story?.still ?? { atMicros: endMicros, subject: '' };
   const betStill = { atMicros: msToMicros(scenario.opensAtMs ?? 0), subject: '' };
-  const still = typeof shown === 'number' ? getStillAt(steps, shown) : shown === 'bet' ? betStill : summaryStill;
+  const stepStill = shown.atMicros !== undefined && getStillAt(screen === 'steps' ? steps : act!.steps, shown.atMicros);
+  const still = stepStill || (screen === 'bet' ? betStill : summaryStill);
+  const isOpening = index === 0 && !hasBet;
+  const nextLabel = isOpening ? 'Watch it happen' : index + 1 === actIndex ? actLabel : 'Next';
   const title = (
     <>
       {!isEmbedded && siteMenu}
@@ -140,7 +159,11 @@ export function StoryPlayer({ opened, stops, story, hasFailed, isEmbedded, siteM
     </>
   );
   const edit = !isEmbedded && (
-    <Button kind="plain" size="small" onClick={() => editStory(opened, view, microsToMs(still.atMicros))}>
+    <Button
+      kind="plain"
+      size="small"
+      onClick={() => editStory(opened, view, microsToMs(Math.min(endMicros, still.atMicros)))}
+    >
       Edit
     </Button>
   );
@@ -153,12 +176,17 @@ export function StoryPlayer({ opened, stops, story, hasFailed, isEmbedded, siteM
       )}
       {!isLast && (
         <Button kind={screen === 'bet' ? 'quiet' : 'primary'} disabled={next === undefined} onClick={next}>
-          {screen === 'bet' ? 'Skip the bet' : index === 0 ? 'Watch it' : 'Next'}
+          {screen === 'bet' ? 'Skip the bet' : nextLabel}
         </Button>
       )}
-      {(isLast || (index === 0 && !hasBet)) && (
+      {isOpening && act && (
+        <Button kind="quiet" onClick={() => goTo(actIndex)}>
+          {actLabel}
+        </Button>
+      )}
+      {(isLast || isOpening) && (
         <LinkButton kind={isLast ? 'primary' : 'quiet'} href={runHref} onClick={takeOver} {...linkProps}>
-          {isLast && isAuthored ? 'Take over from here' : 'Take over'}
+          Try it yourself
         </LinkButton>
       )}
     </>
@@ -173,7 +201,8 @@ export function StoryPlayer({ opened, stops, story, hasFailed, isEmbedded, siteM
   );
   return (
     <StoryFrame
-      {...{ request, isPlayground, screen, still, title, controls }}
+      {...{ isPlayground, screen, still, title, controls }}
+      request={screen === 'secondAct' ? { scenario: act!.scenario, endMicros: act!.steps.at(-1)!.atMicros } : request}
       action={edit}
       hiddenParts={isAuthored ? undefined : story?.hiddenParts}
       progress={{ value: index, max: Math.max(1, lastIndex) }}
@@ -208,20 +237,21 @@ export function StoryPlayer({ opened, stops, story, hasFailed, isEmbedded, siteM
             {isPlayground && story === undefined && (
               <p className={styles.small}>
                 {hasFailed
-                  ? 'We couldn’t work out this run’s story, perhaps because the run is too long. Press “Take over” to open it in the playground.'
+                  ? 'We couldn’t work out this run’s story, perhaps because the run is too long. Press “Try it yourself” to open it in the playground.'
                   : 'Finding out what happened in this run …'}
               </p>
             )}
           </>
         )}
-        {typeof shown === 'number' && (
+        {shown.kind === 'steps' && (
           <>
             <p className={styles.reminder} dir="auto" aria-hidden="true">
               {keepNumbersAttached(topic ?? '')}
             </p>
-            <StepList steps={steps} question={story?.question} atMicros={shown} lang={lang} />
+            <StepList steps={steps} question={story?.question} atMicros={shown.atMicros} lang={lang} />
           </>
         )}
+        {shown.kind === 'secondAct' && <SecondActSteps act={act!} atMicros={shown.atMicros} />}
         {screen === 'comparison' && <Comparison opened={opened} story={story!} linkProps={linkProps} />}
       </div>
     </StoryFrame>

@@ -1,19 +1,24 @@
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { isGoodNews, type Story } from '#runs/stories/story.ts';
+import { keepNumbersAttached } from '../screens/screenParts.ts';
+import { Explanations } from './Explanations.tsx';
 import styles from './Story.module.css';
+import { StoryChart } from './StoryChart.tsx';
 import { StoryText } from './StoryText.tsx';
 import type { ToldText } from './telling.ts';
 
 type Texts = { readonly why?: ToldText | undefined; readonly help?: ToldText | undefined };
 
+const getDrafted = (told: ToldText | undefined) => (told?.isAuthors ? undefined : told?.text);
+
 /** Our account of the run. Below an author's headline, it's set apart as what we measured. */
 export function Summary({ story, why, help, isAside }: Texts & { readonly story: Story; readonly isAside: boolean }) {
-  const { headline, emphasis, detail, system } = story;
-  const paragraphs = [detail, ...[why, help].map((told) => (told?.isAuthors ? undefined : told?.text))];
+  const { headline, emphasis, detail, system, chart } = story;
   const start = headline.lastIndexOf(emphasis);
   const Headline = isAside ? 'p' : 'h2';
   const content = (
     <>
+      <p className={styles.small}>{keepNumbersAttached(isAside ? system : `A simulation. ${system}`)}</p>
       <Headline className={isAside ? styles.finding : styles.headline}>
         <StoryText text={start < 0 ? headline : headline.slice(0, start)} />
         {start >= 0 && (
@@ -25,17 +30,13 @@ export function Summary({ story, why, help, isAside }: Texts & { readonly story:
           </>
         )}
       </Headline>
-      {paragraphs.map(
-        (text, index) =>
-          text && (
-            <p key={text}>
-              <StoryText text={text} earlier={[headline, ...paragraphs].slice(0, index + 1).join(' ')} />
-            </p>
-          ),
+      {detail && (
+        <p>
+          <StoryText text={detail} earlier={headline} />
+        </p>
       )}
-      <p className={styles.small}>
-        <StoryText text={isAside ? system : `A simulation. ${system}`} />
-      </p>
+      {chart && <StoryChart chart={chart} />}
+      <Explanations why={getDrafted(why)} help={getDrafted(help)} earlier={`${headline} ${detail ?? ''}`} />
     </>
   );
   if (!isAside) return content;

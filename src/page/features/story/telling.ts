@@ -14,10 +14,14 @@ import {
 /** A *Why* or a *What helps*. An author's is shown exactly as it was typed, and never as measured. */
 export type ToldText = { readonly text: string; readonly isAuthors: boolean };
 
+type Screen =
+  | { readonly kind: 'bet' | 'summary' | 'comparison'; readonly atMicros?: undefined }
+  | { readonly kind: 'steps' | 'secondAct'; readonly atMicros: Micros };
+
 /** What a reader gets. */
 type Telling = {
-  /** A number is the moment of some steps. A bet comes first, and the summary then waits until after the steps. */
-  readonly screens: readonly ('bet' | 'summary' | Micros | 'comparison')[];
+  /** A bet comes first, and the summary then waits until after the steps. */
+  readonly screens: readonly Screen[];
   readonly steps: readonly ShownStep[];
   /** Undefined if the story has the draft's. */
   readonly headline: string | undefined;
@@ -48,16 +52,19 @@ export function tellStory(
   const replaceable = stops?.map((stop): TimedStop => (stop.stale ? { ...stop, drafted: true } : stop));
   const currentStops = replaceable ? refreshDraftedSteps(replaceable, drafted) : drafted;
   const steps = hasAuthor ? toShownSteps(currentStops, draft) : (draft?.steps ?? []);
-  const moments = listStepMoments(steps);
-  const told = hasStoryBet(opened) ? (['bet', ...moments, 'summary'] as const) : (['summary', ...moments] as const);
+  const toScreens = (kind: 'steps' | 'secondAct', shown: readonly ShownStep[]) =>
+    listStepMoments(shown).map((atMicros): Screen => ({ kind, atMicros }));
+  const hasBet = hasStoryBet(opened);
+  const told: readonly Screen[] = hasBet
+    ? [{ kind: 'bet' }, ...toScreens('steps', steps), { kind: 'summary' }]
+    : [{ kind: 'summary' }, ...toScreens('steps', steps)];
   const headline = findCurrentHeadline(opened);
   const why = chooseText(scenario.story?.why, draft?.why);
   const help = chooseText(scenario.story?.help, draft?.help);
-  const hasOwnWords =
-    told[0] === 'bet' || why?.isAuthors || help?.isAuthors || steps.some(({ kind }) => kind === 'author');
+  const hasOwnWords = hasBet || why?.isAuthors || help?.isAuthors || steps.some(({ kind }) => kind === 'author');
   const isAllWithheld = scenario.story?.stale && !hasOwnWords;
   return {
-    screens: draft ? [...told, 'comparison'] : told,
+    screens: draft ? [...told, ...toScreens('secondAct', draft.secondAct?.steps ?? []), { kind: 'comparison' }] : told,
     steps,
     headline,
     why,

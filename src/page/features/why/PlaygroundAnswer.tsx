@@ -7,6 +7,7 @@ import { usePlayground } from '../controls/usePlayground.ts';
 import { keepNumbersAttached } from '../screens/screenParts.ts';
 import { useStory } from '../session/analysis/useStory.ts';
 import { useSessionStore } from '../session/useSession.ts';
+import { Explanations } from '../story/Explanations.tsx';
 import { findCaseQuestion } from './caseQuestion.ts';
 import { RunSoFar } from './RunSoFar.tsx';
 import { Steps } from './Steps.tsx';
@@ -39,14 +40,20 @@ export function ScoreAnswer(props: ScoreAnswerProps) {
   const question = isPast ? story.question : score.meter.kind === 'case' ? answer?.question : undefined;
   const isDrafting = !draft.story && !draft.hasFailed;
   // The story says what a fix has done, and its bars show the other causes.
+  const tellsFix = (story?.help ?? story?.failedAttempt) !== undefined;
   const note =
-    story?.help && ['purpose', 'backfired'].includes(score.fixNote?.kind ?? '') ? undefined : score.fixNote?.text;
-  const detail = story?.kind === 'harm' || (isPast && story.kind === 'survival') ? undefined : story?.detail;
-  const lead = keepNumbersAttached([story?.headline, detail, story?.help, note].filter(Boolean).join(' '));
+    tellsFix && ['purpose', 'backfired'].includes(score.fixNote?.kind ?? '') ? undefined : score.fixNote?.text;
+  const detail = story?.kind === 'harm' ? undefined : story?.detail;
+  const lead = keepNumbersAttached([story?.headline, detail].filter(Boolean).join(' '));
+  const remark = keepNumbersAttached([story?.failedAttempt, note].filter(Boolean).join(' '));
+  // The steps of a system that coped already say why.
+  const why = isPast && story.kind === 'survival' ? undefined : story?.why;
   return (
     <>
       <div className={styles.lead} aria-live="polite" data-lead="">
         {isDrafting ? <p className={styles.case}>{DRAFTING}</p> : lead && <p>{lead}</p>}
+        {story && <Explanations why={why} help={story.help} earlier={lead} />}
+        {!isDrafting && remark && <p>{remark}</p>}
       </div>
       {isLoading && <p className={styles.case}>Looking for the reason …</p>}
       {question && !isPast && <h3 className={styles.case}>{question}</h3>}

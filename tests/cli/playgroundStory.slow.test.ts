@@ -1,0 +1,52 @@
+import { expect, it } from 'vitest';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import { writeLink } from '#engine/simulation/scenarios/link.ts';
+import { draftStory } from '#runs/stories/draftStory.ts';
+import { toStoryRequest } from '#runs/stories/storyRequest.ts';
+import { catalogue } from '#worlds/registry/library.ts';
+import { askStory, openLink } from '../runs/forks/support.ts';
+import { requestLink } from '../runs/stories/support.ts';
+import { getPlayground, openPlayground, SETUP_IDS } from '../support/playground/driver.ts';
+import { runCli } from '../support/runCli.ts';
+
+const readFailure = async (command: string, link: string, endMs: number) =>
+  JSON.parse((await runCli([command, link, '--until-ms', String(endMs), '--json'])).stdout).failures[0];
+
+const BUTTONS = SETUP_IDS.flatMap((setupId) =>
+  getPlayground(setupId)
+    .buttons.filter(({ repairParameter }) => repairParameter === undefined)
+    .map(({ id }) => [setupId, id] as const),
+);
+
+it.each(BUTTONS)('in %s, the story, Why?, `why` and `fixes` agree about %s', async (setupId, buttonId) => {
+  const player = openPlayground(setupId, 1);
+  // Only an outbox has a relay.
+  if (buttonId === 'kill-relay') player.choose('send', 'outbox');
+  const request = toStoryRequest(player.wait(2).pressAndWait(buttonId).state.scenario);
+  const endMs = microsToMs(request.endMicros);
+  const link = writeLink(request.scenario, { viewMs: endMs }, catalogue)!;
+  const story = draftStory(request);
+  const cure = story.comparison.bars.find(({ kind }) => kind === 'cure');
+  expect(story.failure).toBeDefined();
+
+  const asked = askStory(openLink(link));
+  expect(asked).toMatchObject({ failure: story.failure, why: story.why, help: story.help });
+  expect(asked.cures[0]).toEqual(cure);
+
+  for (const command of ['why', 'fixes']) {
+    const { id, explanation, fixes } = await readFailure(command, link, endMs);
+    expect([id, explanation, fixes[0]?.id]).toEqual([story.failure!.id, story.why, cure?.fixId]);
+    if (cure === undefined) continue;
+    // A fix's link is the replay that gave its figure.
+    const fixed = requestLink(fixes[0].link).scenario;
+    const replayed = draftStory({ scenario: fixed, endMicros: request.endMicros, outcomeId: story.outcomeId });
+    expect(replayed.outcomeId === story.outcomeId ? replayed.comparison.bars[0]!.amount : 0).toBe(cure.amount);
+    expect(fixes[0].effect).toContain(cure.amount === 0 ? `(was ${story.comparison.bars[0]!.figure})` : cure.figure);
+  }
+});
+
+it('gives health checks the values of the playground’s control', async () => {
+  const { fixes } = await readFailure('fixes', '#/story?s=sandbox-uneven&r=7&do=crash:worker-2@9000&e=7', 29_000);
+  expect(fixes[0]).toMatchObject({ id: 'health-checks', set: { healthCheckMs: 1_000 } });
+  expect(Object.keys(fixes[0].set)).toEqual(['healthCheckMs']);
+});

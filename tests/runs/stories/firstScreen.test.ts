@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { draftStory } from '#runs/stories/draftStory.ts';
+import { requestLink } from './support.ts';
+
+const draft = (keys: string) => draftStory(requestLink(`#/story?s=sandbox-${keys}&e=7`));
+
+test('a normal failover is good news, with a gap that ends and no faster timer', () => {
+  const { kind, chart, secondAct, comparison } = draft('raft&r=7&do=crash:leader@950');
+  expect([kind, secondAct, comparison.bars.filter((bar) => bar.kind === 'cure')]).toEqual(['failover', undefined, []]);
+  expect(chart!.lines).toMatchObject([{ gaps: [{ fromMicros: expect.closeTo(950_000, -4) }] }]);
+  expect(chart!.lines[0]!.gaps![0]!.toMicros).toBeLessThan(1_300_000);
+});
+
+test('with backoff, a 20 s outage leaves 1 dead letter, which the second act plays to its end', () => {
+  const { failure, comparison, secondAct } = draft('retries&r=3&do=outage@9000.001');
+  expect(failure?.id).toBe('retry-storm');
+  expect(comparison.bars).toMatchObject([{ amount: 21 }, { amount: 0 }, { kind: 'cure', fixId: 'backoff' }]);
+  expect(secondAct!.scenario.script.at(-1)).toMatchObject({ do: 'recover' });
+  expect(secondAct!.steps.at(-1)!.figure).toBe('1');
+});
+
+test('the chart of a run with a fix has the run without it, and the fix’s cost', () => {
+  const { chart, secondAct } = draft(
+    'overload&r=7&do=set:arrivalRatePerSecond=8@8000,set:openJobsLimit=8@14000&t=30000',
+  );
+  expect(chart!.lines.map(({ kind }) => kind)).toEqual(['actual', 'withoutFix', 'cost']);
+  expect(chart!.marks).toMatchObject([
+    { kind: 'fault', atMicros: 8e6 },
+    { kind: 'fix', atMicros: 14e6 },
+  ]);
+  expect(secondAct).toBeUndefined();
+});
+
+test('a run without a harm keeps its picture instead of a chart', () => {
+  expect(draft('retries&r=7&do=crash:worker-2@7000&t=12000')).toMatchObject({
+    kind: 'survival',
+    why: expect.any(String),
+    chart: undefined,
+  });
+});

@@ -132,7 +132,7 @@ const WORDS: ByWorld<WorldWords> = {
         harmIds: ['linearizable'],
       },
       jobsDoneTwice: DONE_TWICE,
-      acknowledgedLost: { ...LOST, noun: 'confirmed job', harmIds: ['noJobLost'] },
+      acknowledgedLost: { ...LOST, noun: 'confirmed job', harmIds: ['noAcknowledgedJobLost'] },
       deadLetters: GIVEN_UP,
     },
     setups: {
@@ -156,12 +156,14 @@ const WORDS: ByWorld<WorldWords> = {
       duplicates: { title: 'Records processed twice', event: '{} {were} processed twice', noun: 'record' },
     },
     setups: {
-      'sandbox-stream': { system: 'Consumers work through lists of records in order, and each list has one consumer.' },
+      'sandbox-stream': {
+        system: 'Consumers share a stream of records, and each works through its own part in order.',
+      },
     },
     parts: {
-      broker: 'A broker keeps lists of records, and consumers work through them in order.',
-      coordinator: 'A coordinator shares lists of records among consumers, which work through them in order.',
-      'result-store': 'Consumers work through lists of records, and save each result in the album.',
+      broker: 'A broker keeps a stream of records, and each consumer works through its own part.',
+      coordinator: 'A coordinator shares out a stream of records, and each consumer works through its own part.',
+      'result-store': 'Consumers work through a stream of records, and save each result in the album.',
     },
   },
   'shared-state': {
@@ -188,7 +190,7 @@ const WORDS: ByWorld<WorldWords> = {
         harms: { forgotten: { title: 'Stuck jobs', event: '{} got stuck' } },
       },
       'sandbox-counter': {
-        system: 'Apps count likes by adding 1 to the same number in a database, and send an email for each.',
+        system: 'Apps count likes by adding 1 to the same number in a database.',
         harms: { duplicates: { title: 'Extra emails', event: '{} went out', noun: 'extra email' } },
       },
       'sandbox-outbox': {

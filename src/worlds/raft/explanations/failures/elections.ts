@@ -7,7 +7,7 @@ import { power } from '#engine/simulation/kernel/mathematics.ts';
 import type { Params } from '../../model/parameters.ts';
 import type { RaftTraceEntry } from '../../model/types.ts';
 import { canReach, getPeriodAt, getVoters } from './connectivity.ts';
-import { AVAILABILITY_HARMS, withOutage } from './harmGroups.ts';
+import { AVAILABILITY_HARMS, describeFate, WAIT_HARMS, withOutage } from './harmGroups.ts';
 import { getEndedTenures, getLeaderAt, getSetbackTimes, outnumbersFaults } from './leadership.ts';
 import {
   FAST_DISK_MS,
@@ -114,12 +114,14 @@ export const packetLossElections: RaftFailure = {
     const { messageLossProbability, electionTimeoutMinMs, heartbeatIntervalMs } = parameters;
     return {
       cause: `${formatShare(messageLossProbability)} of the messages get lost, including heartbeats and votes. Heartbeats are ${formatExactMs(heartbeatIntervalMs)} apart, and servers give up on each other after ${formatExactMs(electionTimeoutMinMs)} of silence or more.`,
-      explanation: withOutage(
-        'A server that misses too many of the leader’s messages takes it for dead, and calls an election. The votes can get lost too.',
-        harmId,
-      ),
+      explanation: ['operationsUnknown', ...WAIT_HARMS].includes(harmId)
+        ? `Requests and answers got lost on the way. So did the servers’ messages to each other, which made them call needless elections. For both reasons, requests ${describeFate(harmId)}.`
+        : withOutage(
+            'A server that misses too many of the leader’s messages takes it for dead, and calls an election. The votes can get lost too.',
+            harmId,
+          ),
       fixes: [...getTimerFixes(parameters, getRoundTripMs(parameters)), !parameters.preVote && PRE_VOTE],
-      advice: 'Repair the network. Timers can bridge a few lost heartbeats, but not this much loss.',
+      advice: 'Repair the network. Waiting longer before an election bridges a few lost messages, but not this many.',
     };
   },
 };

@@ -169,7 +169,7 @@ export const electionGap: RaftFailure = {
       fixes: [findShorterTimersFix(gap)],
       advice: isPlanned
         ? 'Every change of leader leaves a short gap. Let clients retry with an idempotency key.'
-        : `This gap is how Raft recovers. ${procedures['transfer-leadership'].name}.`,
+        : 'A short gap is the normal cost of a new leader, so let clients retry under the same id. Before a planned stop, transfer the leadership.',
       expectedDelayMs: totalGapMs + getRediscoveryMs(run),
     };
   },

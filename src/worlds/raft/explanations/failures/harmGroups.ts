@@ -37,8 +37,7 @@ export const AVAILABILITY_HARMS = [
 ] as const;
 
 /** What became of the requests that the cluster couldn't serve. */
-export const describeFate = (harmId: string): string =>
-  harmId === 'operationsUnknown' ? 'went unanswered' : 'had to wait';
+export const describeFate = (harmId: string): string => (harmId === 'operationsUnknown' ? 'failed' : 'had to wait');
 
 /** Continues an explanation of why no leader could work, up to the harm. Elections are a harm of their own. */
 export function withOutage(explanation: string, harmId: string): string {

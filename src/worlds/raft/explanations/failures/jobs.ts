@@ -99,7 +99,7 @@ export const redelivery: RaftFailure = {
         cause: `After ${fault.text}, the queue got no result for job ${attempt.jobId} within the visibility timeout of ${formatExactMs(visibilityTimeoutMs)}. ${isLast ? '“Maximum deliveries” is 1, so the job became a dead letter.' : 'So it delivered the job again.'}`,
         explanation: `The queue didn’t hear in time that a job was done. It can’t know how far a silent worker got, so it assumed the worst and ${describeTakeBack(harmId)}.`,
         fault,
-        advice: `A queue can’t tell a silent worker from a crashed one. Make the job idempotent${isLast ? ', and allow several deliveries' : ''}.`,
+        advice: `A queue can’t tell a silent worker from a crashed one. Make the job safe to repeat (idempotent)${isLast ? ', and allow several deliveries' : ''}.`,
       };
     }
     return undefined;
@@ -120,7 +120,8 @@ export const noWorkers: RaftFailure = {
     return {
       cause: `${workers.length === 0 ? 'No worker is running' : 'No running worker can reach the leader'}, so the jobs stay in the queue.`,
       explanation: `The queue keeps each job until a worker asks for it. No worker ${workers.length === 0 ? 'is running' : 'can reach the leader'}, so the jobs pile up.`,
-      advice: 'The queue keeps the jobs. Bring the workers back, and alert on the age of the oldest job.',
+      advice:
+        'Bring a worker back, because the queue still has the jobs. To notice it sooner, alert on the age of the oldest job.',
     };
   },
 };

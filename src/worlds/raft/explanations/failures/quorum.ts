@@ -2,7 +2,6 @@ import { formatMs } from '#common/format/duration.ts';
 import { formatCounted } from '#common/format/format.ts';
 import { maxOf, sumBy } from '#common/utils/math.ts';
 import { capitalize, formatList } from '#common/utils/text.ts';
-import { formatProcedure } from '#engine/failures/advice.ts';
 import { type Fault, SILENCING_FAULTS } from '#engine/failures/faults.ts';
 import { getEntryMs } from '#engine/narration/runEvents.ts';
 import { formatProcesses } from '#engine/narration/wording.ts';
@@ -248,17 +247,17 @@ function getQuorumAdvice({ replacedVoters, period, initialFaults }: QuorumOutage
     return 'Remove each crashed member before you add its replacement. A membership change needs a quorum too, so first bring a failed server back.';
   const voterCount = getVoters(period).length;
   const sentences = [
-    'Raft stops rather than risk losing data, and continues once a majority is back.',
+    'Bring a majority back, because the servers would rather stop than risk losing data.',
     getSizeAdvice(voterCount),
   ];
   const stoppedCount = initialFaults.filter(({ command }) => command.do === 'crash').length;
-  if (voterCount >= 3 && stoppedCount > 1) sentences.push(formatProcedure(procedures['one-at-a-time']));
+  if (voterCount >= 3 && stoppedCount > 1) sentences.push(`${procedures['one-at-a-time'].name}.`);
   return sentences.join(' ');
 }
 
 function getSizeAdvice(voters: number): string {
   if (voters < 3) return 'Fewer than three servers survive no failure: run three or five, across three zones.';
   if (voters < 5)
-    return `With ${voters} servers, a second failure stops the cluster. Run three or five across three zones: five survive two failures.`;
-  return 'More servers are rarely the answer: run three or five across three zones, so that one outage can’t take a majority.';
+    return `With ${voters} servers, a second failure stops everything, so run three or five across three zones: five survive two failures.`;
+  return 'Rather than adding servers, run three or five across three zones, so that one outage can’t take a majority.';
 }

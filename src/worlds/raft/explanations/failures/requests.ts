@@ -125,18 +125,43 @@ const findReadOpenDuring = (run: RaftEvidence, fromMs: number, toMs: number) =>
         return end === undefined || getEntryMs(end) > fromMs;
       });
 
+/** The fault that kept a client from the leader, and that client. */
+function findCutOffClient(run: RaftEvidence) {
+  const clients = [...new Set(run.all('operationInvoked').map(({ address }) => address))].filter((address) =>
+    address.startsWith('client'),
+  );
+  for (const fault of run.findFaults(['partition', 'cut', 'pause'])) {
+    const midMs = (fault.fromMs + fault.toMs) / 2;
+    const leader = getLeaderAt(run, midMs) ?? getLeaderAt(run, fault.toMs);
+    const client = clients.find((address) =>
+      fault.command.do === 'pause'
+        ? fault.addresses.includes(address)
+        : leader !== undefined && !areConnected(getPeriodAt(run, midMs).rules, address, leader),
+    );
+    if (client !== undefined) return { fault, client };
+  }
+  return undefined;
+}
+
 export const noRetry: RaftFailure = {
   id: 'no-retry',
   harms: ['operationsUnknown'],
   isGeneral: true,
   detect(run) {
-    const unknown = run.first('operationUnknown', ({ id }) => run.setting('delivery', id) === 'atMostOnce');
+    const unknowns = run.all('operationUnknown', ({ id }) => run.setting('delivery', id) === 'atMostOnce');
+    const [unknown] = unknowns;
     // Against a cluster that never commits, retries only turn failed requests into endless ones.
     if (unknown === undefined || run.metric('commits') === 0) return undefined;
+    // The same goes for a client that stays cut off.
+    const cutOff = findCutOffClient(run);
+    const cutOffCount = unknowns.filter(
+      (entry) => entry.address === cutOff?.client && getEntryMs(entry) >= cutOff.fault.fromMs,
+    ).length;
+    if (cutOff?.fault.hasEnded === false && 2 * cutOffCount > unknowns.length) return undefined;
+    const leaderless = unknowns.filter((entry) => getLeaderAt(run, getEntryMs(entry)) === undefined);
     return {
       cause: `“Retries” is “At-most-once”, so a client gives up after ${formatMs(run.setting('clientTimeoutMs', unknown.id))} without an answer, or when its leader steps down. It can’t know whether the request was applied.`,
-      explanation:
-        'A client sends each request only once, so that it can’t run twice. When no confirmation came, the client gave up, without knowing whether the request had been carried out.',
+      explanation: `${2 * leaderless.length > unknowns.length ? 'While the servers had no leader, nobody could confirm a request.' : 'A client that gets no answer can’t tell whether its request was carried out.'} Sending it again might run it twice, so a client here tries only once and then gives up.`,
       fixes: [
         {
           id: 'idempotency-key',
@@ -144,6 +169,7 @@ export const noRetry: RaftFailure = {
           trades: AVAILABILITY_HARMS,
         },
       ],
+      advice: 'Let the client try another server, with an id on each request so that a repeat is ignored.',
     };
   },
 };
@@ -153,32 +179,29 @@ export const clientCutOff: RaftFailure = {
   harms: [...WAIT_HARMS, 'operationsUnknown'],
   isGeneral: true,
   detect(run, harmId) {
-    const clients = [...new Set(run.all('operationInvoked').map(({ address }) => address))].filter((address) =>
-      address.startsWith('client'),
+    const cutOff = findCutOffClient(run);
+    if (cutOff === undefined) return undefined;
+    const { fault, client } = cutOff;
+    const { readMode } = run.getParametersAt(fault.toMs);
+    const isFrozen = fault.command.do === 'pause';
+    const reads = run.first(
+      'operationInvoked',
+      ({ address, data }) => address === client && data.operation.op === 'read',
     );
-    for (const fault of run.findFaults(['partition', 'cut', 'pause'])) {
-      const { fromMs, toMs, durationMs, addresses, command } = fault;
-      const midMs = (fromMs + toMs) / 2;
-      const leader = getLeaderAt(run, midMs);
-      const client = clients.find((address) =>
-        command.do === 'pause'
-          ? addresses.includes(address)
-          : leader !== undefined && !areConnected(getPeriodAt(run, midMs).rules, address, leader),
-      );
-      if (client === undefined) continue;
-      return {
-        cause: `After ${fault.text}, ${run.name(client)} was out of touch with the leader for up to ${formatMs(durationMs)}.`,
-        explanation:
-          command.do === 'pause'
-            ? `${run.capitalisedName(client)} was frozen, so it couldn’t send anything or read an answer. Its requests ${describeFate(harmId)}.`
-            : `The servers still had a leader, but ${run.name(client)} couldn’t reach it. Only the leader can confirm a write, so that client’s requests ${describeFate(harmId)}.`,
-        fault,
-        advice:
-          'Only the leader can commit a write, and no setting of the cluster changes that. Give the client a deadline, and decide what it does without the cluster.',
-        expectedDelayMs: durationMs + getWorstMs(run, (period) => getFailoverMs(period) + period.clientTimeoutMs),
-      };
-    }
-    return undefined;
+    return {
+      cause: `After ${fault.text}, ${run.name(client)} was out of touch with the leader for up to ${formatMs(fault.durationMs)}.`,
+      explanation: isFrozen
+        ? `${run.capitalisedName(client)} was frozen, so it couldn’t send anything or read an answer. Its requests ${describeFate(harmId)}.`
+        : `Only a leader with a majority of the servers behind it can confirm a ${readMode === 'stale' ? 'write' : 'request'}. ${run.capitalisedName(client)} couldn’t reach that leader, so its requests ${describeFate(harmId)}.`,
+      fault,
+      fixes: [
+        !isFrozen &&
+          reads !== undefined && { id: 'read-any-member', changes: { readMode: 'stale' }, trades: ['linearizable'] },
+      ],
+      advice:
+        'No setting helps with writes, because they all need the leader. Give the client a time limit, and decide what it does without the servers.',
+      expectedDelayMs: fault.durationMs + getWorstMs(run, (period) => getFailoverMs(period) + period.clientTimeoutMs),
+    };
   },
 };
 
@@ -205,7 +228,7 @@ export const lostMessage: RaftFailure = {
     return {
       cause: `The network lost ${formatCounted(lost.length, 'request or reply', 'requests or replies')}. A ${isBacklog ? 'worker' : 'client'} notices that only when its timeout of ${formatExactMs(clientTimeoutMs)} runs out, and then retries.`,
       explanation: `Nothing tells a ${isBacklog ? 'worker' : 'client'} that its request or the answer got lost. It waits ${formatExactMs(clientTimeoutMs)} before it tries again, so ${isBacklog ? 'it got less done, and jobs piled up' : 'each such loss made a request that much slower'}.`,
-      advice: 'The retry did its job, and the delay is its cost. If messages get lost often, repair the network.',
+      advice: 'Trying again is right, and the delay is its cost. If messages get lost often, repair the network.',
       expectedDelayMs: tries * (clientTimeoutMs + getRequestMs(parameters)),
     };
   },

@@ -1,13 +1,15 @@
 import { formatExactMs, formatMs } from '#common/format/duration.ts';
 import { formatCounted } from '#common/format/format.ts';
 import { maxOf } from '#common/utils/math.ts';
-import { SILENCING_FAULTS } from '#engine/failures/faults.ts';
+import { capitalize } from '#common/utils/text.ts';
+import { type Fault, SILENCING_FAULTS } from '#engine/failures/faults.ts';
 import { capacityFor, HEADROOM, SECOND_MS } from '#engine/failures/formulas.ts';
 import { getEntryMs } from '#engine/narration/runEvents.ts';
 import { timeLink } from '#engine/narration/wording.ts';
 import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
 import { OVERDUE_SECONDS } from '../../model/metrics/index.ts';
 import { hasRestartPolicy, MAX_APPS, type Params } from '../../model/parameters.ts';
+import type { SharedState } from '../../model/types.ts';
 import { fitsIntoTransaction } from './fixes.ts';
 import {
   blame,
@@ -62,7 +64,7 @@ export const interruptedRequest: SharedStateFailure = {
       fault,
       advice:
         start.kind === 'likeStarted'
-          ? 'The client got no confirmation, so it should retry, with an idempotency key in case the commit went through.'
+          ? 'The client got no confirmation, so it should try again. An id on the like (“idempotency key”) keeps it from counting twice.'
           : 'Cron doesn’t make up for a missed slot. At each start, look for slots without a row, and run them.',
     };
   },
@@ -82,6 +84,32 @@ function detectFailoverOutage(run: SharedStateEvidence, sinceMs: number) {
     advice: 'Give each request a deadline, and retry it after the failover, with an idempotency key.',
     expectedDelayMs: failoverMs + getCycleMs(run.parameters),
   };
+}
+
+/** Why work needs each kind of process. */
+const NEEDS: { readonly [kind: string]: string } = {
+  database: 'Nothing can be read or saved without the database.',
+  'web-app': 'Only the web app can turn an upload into a job.',
+  relay: 'Only the relay passes saved jobs on to the queue.',
+  broker: 'Every job has to go through the queue.',
+  worker: 'There is only one worker to do the jobs.',
+  'result-store': 'A job isn’t done until its result is in the album.',
+};
+
+function explainOutage(fault: Fault<SharedState>, run: SharedStateEvidence): string {
+  const { addresses, command, hasEnded } = fault;
+  const isCount = run.parameters.task === 'count';
+  const need =
+    Object.entries(NEEDS).find(([kind]) => addresses.some((address) => parseAddress(address).kind === kind))?.[1] ??
+    (isCount ? 'Only the app that began a like can finish it.' : 'A job waits until an app has time for it.');
+  const state =
+    command.do === 'cut'
+      ? `${run.name(addresses[0])} ${hasEnded ? 'couldn’t' : 'can’t'} reach ${run.name(addresses[1])}`
+      : `${run.name(addresses[0])} ${hasEnded ? 'was' : 'is'} ${describeState(fault)}`;
+  const effect = isCount
+    ? `a like ${hasEnded ? 'had' : 'has'} to wait`
+    : `unfinished work ${hasEnded ? 'piled' : 'piles'} up`;
+  return `${need} ${hasEnded ? `While ${state},` : `${capitalize(state)}, so`} ${effect}.`;
 }
 
 export const outage: SharedStateFailure = {
@@ -105,14 +133,12 @@ export const outage: SharedStateFailure = {
       : `That has lasted ${formatMs(fault.durationMs)}, and isn’t over.`;
     return {
       cause: `Work has been held up since ${fault.text}. ${length}`,
-      explanation: fault.hasEnded
-        ? `While ${run.name(fault.addresses[0])} was ${describeState(fault)}, the work that it would have handled had to wait. Catching up takes time, so some of that work is still waiting.`
-        : `${run.capitalisedName(fault.addresses[0]!)} is ${describeState(fault)}, so it can’t do its part. The work that it would handle has to wait.`,
+      explanation: explainOutage(fault, run),
       fault,
       fixes: [isOneApp && addApps(capacityFor(run.getLoad(getCycleMs)) + 1, run)],
       advice: fault.hasEnded
         ? 'Only spare capacity clears a backlog. Keep some, and alert on the age of the oldest unfinished work.'
-        : 'Bring the process or its connection back. To shorten the next outage, restart or fail over automatically.',
+        : 'Bring back the part or the connection that failed. To shorten the next outage, restart or replace failed parts automatically.',
       expectedDelayMs: fault.durationMs + cycleMs,
     };
   },
@@ -139,7 +165,7 @@ export const backlog: SharedStateFailure = {
         `That is work for ${formatCounted(Math.ceil(load), noun)}, but there ${apps === 1 ? 'is only 1' : `are only ${apps}`}.`,
       explanation: `A new job arrived every ${formatMs(SECOND_MS / peak.arrivalRatePerSecond)}, and each takes ${formatMs(getCycleMs(peak))} in all. That was too much for ${formatCounted(apps, noun)}, so jobs piled up.`,
       fixes: [addApps(capacityFor(load), run)],
-      advice: `Run about ${formatCounted(capacityFor(load), noun)}, or shorten the jobs. This simulation has at most ${task === 'upload' ? 'one' : MAX_APPS}.`,
+      advice: `Run about ${formatCounted(capacityFor(load), noun)}, or make each job quicker.`,
     };
   },
 };

@@ -267,13 +267,13 @@ export const waitingForRollback: SharedStateFailure = {
 
     const remedy =
       parameters.task === 'claim'
-        ? 'For a faster takeover, commit claims that expire unless they are renewed.'
-        : 'Keep transactions short.';
+        ? 'For a faster takeover, mark jobs as taken instead, and let a mark expire unless it’s renewed.'
+        : 'Hold each lock as briefly as you can.';
     return {
       cause: `${describeStuckLock(lock, run)} The idle timeout limits that to ${formatExactMs(parameters.idleTimeoutMs)}.`,
       explanation: explainStuckLock(lock, harmId),
       fault: findVerifiableFault(lock),
-      advice: `The database can’t tell a failed app from a slow one, so a much shorter timeout would roll back healthy transactions too. ${remedy}`,
+      advice: `The database can’t tell a failed app from a slow one, so a much shorter timeout would cancel healthy work too. ${remedy}`,
       expectedDelayMs,
     };
   },

@@ -102,7 +102,7 @@ export const zombieConsumer: StreamsFailure = {
       explanation: `A silent consumer looks dead, so the group took its share of the stream away. But it was only ${removal.fault.command.do === 'pause' ? 'frozen' : 'cut off'}, and carried on. ${explainRemoval(harmId)}`,
       fixes: harmId === 'duplicates' ? [OFFSET_WITH_RESULT, IDEMPOTENT] : [],
       advice:
-        'A freeze or a network fault can outlast any timeout, so the group can’t prevent that. Only the storage can make it harmless.',
+        'A freeze or a network fault can outlast any timeout, so the group can’t prevent that. Only the storage can make it harmless, by ignoring repeats.',
     };
   },
 };

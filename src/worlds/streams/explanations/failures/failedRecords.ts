@@ -85,7 +85,7 @@ export const deadLetteredPoison: StreamsFailure = {
       cause: `Record ${forward.data.itemId} is a poison message. It went to the dead-letter topic ${timeLink(forward)}, after ${formatCounted(forward.data.failures, 'attempt')}.`,
       explanation:
         'A broken record fails however often it’s tried. So its consumer deliberately set it aside for a person to look at, and the records behind it could go on.',
-      advice: 'The dead-letter topic did its job. Fix the handler or the data, then replay the record.',
+      advice: 'Setting it aside was right. Fix the code or the data, and then send the record again.',
     };
   },
 };

@@ -58,7 +58,7 @@ export const fixTexts = {
     soThat: 'a repeat does no harm',
     steps: 'Do this in any case, because any rebalance can repeat records.',
     price:
-      'The work is still done twice. Each record needs a stable id, which must be saved in the same transaction as its effect.',
+      'A repeat still takes time, although its result is thrown away. Each record needs a stable id, which must be saved in the same transaction as its effect.',
     recipe: 'inbox',
     shows: ['db.Inbox.Add', 'INSERT INTO inbox'],
   },
@@ -97,7 +97,7 @@ export const fixTexts = {
   'consumer-per-partition': {
     name: 'Run a consumer for each partition',
     phrase: 'Run one consumer for each part of the stream',
-    price: 'More consumers cost more, but you can remove them again.',
+    price: 'You pay for the extra consumers, but you can remove them again.',
   },
   'longer-poll-interval': {
     name: 'Raise the max poll interval',
@@ -226,6 +226,6 @@ export const fixTexts = {
     name: 'Add consumers',
     phrase: 'Add consumers',
     price:
-      'More consumers cost more, and each needs its own part of the stream. If you add partitions for them, you can never remove those, and keys move, which breaks their order.',
+      'You pay for each one, and each needs its own part of the stream. If you add partitions for them, you can never remove those, and keys move, which breaks their order.',
   },
 } as const satisfies FixTexts;

@@ -5,7 +5,7 @@ import { getEntryMs } from '#engine/narration/runEvents.ts';
 import { MAX_CONSUMERS, type Params } from '../../model/parameters.ts';
 import type { Partition } from '../../model/protocol/records.ts';
 import { getCostMs } from '../recordCost.ts';
-import { describeLoad, FASTER_HANDLER, getAssignments, getLoad, withReversibleFirst } from './capacity.ts';
+import { describeLoad, getAssignments, getLoad, withReversibleFirst } from './capacity.ts';
 import { getDurationMs, getWaits, maxBy, type Wait } from './timing.ts';
 import { type StreamsEvidence, type StreamsFailure, type StreamsFix, WAITS } from './types.ts';
 
@@ -62,7 +62,7 @@ export const queueing: StreamsFailure = {
       explanation:
         'The consumers keep up on average, but records don’t arrive evenly. Several reached one consumer close together, and it handles one at a time, so they had to wait for their turn.',
       fixes: withReversibleFirst(addConsumers(parameters), parameters),
-      advice: `Some waiting is normal. More consumers shorten it only if the waiting records are in different partitions. ${FASTER_HANDLER}`,
+      advice: `Some waiting is normal. To shorten it, make each record quicker, or add consumers if the waiting records are in different partitions.`,
       expectedDelayMs: busy.toMs - wait.fromMs,
     };
   },

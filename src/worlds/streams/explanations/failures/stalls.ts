@@ -58,7 +58,7 @@ export const uncommittedLag: StreamsFailure = {
 };
 
 const SINK_ADVICE =
-  'Give each call to the storage a timeout, or pause the partitions and keep polling while it is away, so that the consumer stays in the group.';
+  'Give each call to the storage a timeout, or let the consumer pause and keep checking in, so that it stays in the group.';
 
 export const blockedHandler: StreamsFailure = {
   id: 'blocked-handler',
@@ -104,7 +104,8 @@ export const brokerUnreachable: StreamsFailure = {
         fault.addresses.includes(BROKER) && harmId !== 'revocations'
           ? 'Consumers get all their records from one broker, and no other can stand in for it. While it was out of reach, records had to wait.'
           : `Consumers need the coordinator to report their progress and to keep their shares of the stream. It was out of reach. ${harmId === 'revocations' ? explainRemoval(harmId) : 'So records had to wait.'}`,
-      advice: `${formatProcedure(procedures['repair-broker'])} Lockstep has only one broker.`,
+      advice:
+        'Repair it or the network, because no consumer setting helps. Real systems run copies (replicas), so that another can take over.',
       expectedDelayMs: fault.durationMs + getRecoveryMs(run),
     };
   },
@@ -176,7 +177,7 @@ export const consumersStopped: StreamsFailure = {
       explanation:
         'Records wait in the stream until a consumer reads them. With no consumer running, they could only pile up.',
       advice:
-        'The log keeps the records until the retention deletes them. Restart consumers automatically, and alert on the lag.',
+        'Start a consumer before the stream deletes its old records. Restart consumers automatically, and alert on the backlog.',
       expectedDelayMs: durationMs + getRecordMs(run.getParametersAt(toMs)),
     };
   },
@@ -208,7 +209,7 @@ export const consumerAway: StreamsFailure = {
       cause: `${absence}. Within the session timeout of ${formatExactMs(sessionTimeoutMs)}, an absent member keeps its partitions, and nobody else reads them.`,
       explanation: explainAbsence(sessionTimeoutMs),
       fixes: [!fault.hasEnded && getShorterSession(run, fault.fromMs)],
-      advice: 'That is the cost of not rebalancing at every freeze or restart.',
+      advice: 'That wait is the cost of not sharing out the work again at every freeze or restart.',
       expectedDelayMs: Math.min(fault.durationMs, sessionTimeoutMs) + getRecoveryMs(run),
     };
   },

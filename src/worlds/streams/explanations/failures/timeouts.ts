@@ -180,7 +180,7 @@ export const crashDetection: StreamsFailure = {
       explanation: `${fault.command.do === 'crash' ? 'A dead consumer can’t say that it’s dead' : 'A silent consumer may be dead or just late'}, so the group waits up to ${formatExactMs(run.getParametersAt(atMs).sessionTimeoutMs)} for a sign of life. ${harmId === 'revocations' ? 'None came, so the work had to be shared out again.' : 'Nobody read its share of the stream meanwhile, so those records had to wait.'}`,
       fixes: [harmId !== 'revocations' && getShorterSession(run, atMs)],
       advice:
-        'This is how a group recovers from a silent member. With a shorter session, brief freezes would cause rebalances too.',
+        'This is how a group recovers from a silent consumer. If it gave up sooner, every brief freeze would interrupt the others too.',
       expectedDelayMs: getDetectionMs(run),
     };
   },

@@ -95,7 +95,7 @@ export const fixTexts = {
     name: 'Raise the election timeout',
     phrase: 'Wait longer before calling an election',
     term: 'election timeout',
-    soThat: 'late messages still arrive in time',
+    soThat: 'a few late or lost messages don’t start one',
     steps:
       'Restart one member at a time, the leader last, and wait until each is healthy. Unseal each Vault server before you go on.',
     price:

@@ -121,7 +121,7 @@ export const noWorkers: RaftFailure = {
       cause: `${workers.length === 0 ? 'No worker is running' : 'No running worker can reach the leader'}, so the jobs stay in the queue.`,
       explanation: `The queue keeps each job until a worker asks for it. No worker ${workers.length === 0 ? 'is running' : 'can reach the leader'}, so the jobs pile up.`,
       advice:
-        'Bring a worker back, because the queue still has the jobs. To notice it sooner, alert on the age of the oldest job.',
+        'Bring back a worker or its connection, because the queue still has the jobs. To notice it sooner, alert on the age of the oldest job.',
     };
   },
 };

@@ -104,7 +104,7 @@ function explainOutage(fault: Fault<SharedState>, run: SharedStateEvidence): str
     (isCount ? 'Only the app that began a like can finish it.' : 'A job waits until an app has time for it.');
   const state =
     command.do === 'cut'
-      ? `${run.name(addresses[0])} ${hasEnded ? 'couldn’t' : 'can’t'} reach ${run.name(addresses[1])}`
+      ? `${run.name(addresses[0])} and ${run.name(addresses[1])} ${hasEnded ? 'couldn’t' : 'can’t'} talk to each other`
       : `${run.name(addresses[0])} ${hasEnded ? 'was' : 'is'} ${describeState(fault)}`;
   const effect = isCount
     ? `a like ${hasEnded ? 'had' : 'has'} to wait`
@@ -131,13 +131,17 @@ export const outage: SharedStateFailure = {
     const length = fault.hasEnded
       ? `That lasted ${formatMs(fault.durationMs)}, and the work hasn’t caught up yet.`
       : `That has lasted ${formatMs(fault.durationMs)}, and isn’t over.`;
+    const afterwards =
+      run.parameters.task === 'count'
+        ? 'Give each like a time limit, and then let the client try again, with an id so that it can’t count twice.'
+        : 'Only spare capacity clears a backlog. Keep some, and alert on the age of the oldest unfinished work.';
     return {
       cause: `Work has been held up since ${fault.text}. ${length}`,
       explanation: explainOutage(fault, run),
       fault,
       fixes: [isOneApp && addApps(capacityFor(run.getLoad(getCycleMs)) + 1, run)],
       advice: fault.hasEnded
-        ? 'Only spare capacity clears a backlog. Keep some, and alert on the age of the oldest unfinished work.'
+        ? afterwards
         : 'Bring back the part or the connection that failed. To shorten the next outage, restart or replace failed parts automatically.',
       expectedDelayMs: fault.durationMs + cycleMs,
     };

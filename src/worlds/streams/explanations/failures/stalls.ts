@@ -16,6 +16,7 @@ import { COORDINATOR, REQUEST_TIMEOUT_MS } from '../../model/protocol/constants.
 import { commitsAutomatically } from '../../model/protocol/consumerCommit.actions.ts';
 import type { Entry } from '../../model/types.ts';
 import { getRecordMs } from '../recordCost.ts';
+import { isOverloaded } from './capacity.ts';
 import { describeLimit, IDEMPOTENT, OFFSET_WITH_RESULT } from './duplicates.ts';
 import { procedures } from './procedures.ts';
 import { explainAbsence, explainRemoval, findByTrigger, findExitFault, findRemovals, getRemovals } from './removals.ts';
@@ -47,18 +48,21 @@ export const uncommittedLag: StreamsFailure = {
     const commitMs = maxOf(run.all('offsetsCommitted').map(getEntryMs));
     const isOnSchedule = run.endMs - commitMs <= parameters.autoCommitMs + getLongestBatchMs(run);
     if (!commitsAutomatically(parameters) || !isOnSchedule || doneCount < lag / HEADROOM) return undefined;
+    // Such a group is behind, even while most of its lag is done.
+    if (isOverloaded(parameters)) return undefined;
     const { autoCommitMs } = KAFKA_DEFAULTS;
     return {
       cause: `The lag counts from the committed offsets, and the consumers commit only every ${formatExactMs(parameters.autoCommitMs)}. Of the ${formatCounted(lag, 'record')} in the lag, ${doneCount} are already processed.`,
       explanation: `The consumers report how far they’ve read only every ${formatExactMs(parameters.autoCommitMs)}, and a record counts as waiting until then. So the backlog looks larger than it is.`,
       fixes: [parameters.autoCommitMs > autoCommitMs && { id: 'commit-more-often', changes: { autoCommitMs } }],
       advice: `The consumers are not behind. ${formatProcedure(procedures['alert-on-growth'])}`,
+      expectedDelayMs: getLongestBatchMs(run),
     };
   },
 };
 
 const SINK_ADVICE =
-  'Give each call to the storage a timeout, or let the consumer pause and keep checking in, so that it stays in the group.';
+  'Give each call to the album a timeout, or let the consumer pause and keep checking in, so that it stays in the group.';
 
 export const blockedHandler: StreamsFailure = {
   id: 'blocked-handler',
@@ -72,7 +76,7 @@ export const blockedHandler: StreamsFailure = {
     const sequel =
       removal &&
       ` ${run.capitalisedName(removal.consumer)} waited past ${describeLimit(removal, run)}, and dropped out of the group.`;
-    const advice = fault.hasEnded ? SINK_ADVICE : `Repair the storage or the way to it. ${SINK_ADVICE}`;
+    const advice = fault.hasEnded ? SINK_ADVICE : `Repair the album or the connection to it. ${SINK_ADVICE}`;
     return {
       fault,
       cause: `${capitalize(fault.text)} ${formatLength(fault)}. A consumer doesn’t go on until the album has saved its result.${sequel ?? ''}`,
@@ -104,8 +108,7 @@ export const brokerUnreachable: StreamsFailure = {
         fault.addresses.includes(BROKER) && harmId !== 'revocations'
           ? 'Consumers get all their records from one broker, and no other can stand in for it. While it was out of reach, records had to wait.'
           : `Consumers need the coordinator to report their progress and to keep their shares of the stream. It was out of reach. ${harmId === 'revocations' ? explainRemoval(harmId) : 'So records had to wait.'}`,
-      advice:
-        'Repair it or the network, because no consumer setting helps. Real systems run copies (replicas), so that another can take over.',
+      advice: `Repair ${run.name(fault.addresses.includes(BROKER) ? BROKER : COORDINATOR)} or the network, because no consumer setting helps. Real systems run copies (replicas), so that another can take over.`,
       expectedDelayMs: fault.durationMs + getRecoveryMs(run),
     };
   },
@@ -177,7 +180,7 @@ export const consumersStopped: StreamsFailure = {
       explanation:
         'Records wait in the stream until a consumer reads them. With no consumer running, they could only pile up.',
       advice:
-        'Start a consumer before the stream deletes its old records. Restart consumers automatically, and alert on the backlog.',
+        'Restart consumers automatically, and alert on the backlog. The stream keeps the records meanwhile, unless they expire.',
       expectedDelayMs: durationMs + getRecordMs(run.getParametersAt(toMs)),
     };
   },

@@ -26,15 +26,6 @@ export const fixTexts = {
     recipe: 'etcd',
     shows: ['--consistency=l'],
   },
-  'read-any-member': {
-    name: 'Read from any server, where an old value is acceptable',
-    phrase: 'Let any server answer a read from its own copy',
-    term: 'stale reads',
-    soThat: 'reads work without a leader',
-    steps: 'Such a read needs no leader and no quorum. It does nothing for writes.',
-    price:
-      'A server that is cut off can return a very old value. Never decide about a lock or a leader from such a read.',
-  },
   'longer-visibility': {
     name: 'Raise the visibility timeout',
     phrase: 'Give a worker more time to finish a job',

@@ -11,6 +11,15 @@ export const procedures = {
     price:
       'It relies on the servers’ clocks. After a long freeze or with clock drift, a replaced leader can still return an old value.',
   },
+  'read-any-member': {
+    name: 'Read from any server, where an old value is acceptable',
+    phrase: 'Let any server answer a read from its own copy',
+    term: 'stale reads',
+    soThat: 'reads work without a leader',
+    steps: 'Such a read needs no leader and no quorum. It does nothing for writes.',
+    price:
+      'A server that is cut off can return a very old value. Never decide about a lock or a leader from such a read.',
+  },
   'retry-repeatable': {
     name: 'Retry without a key, if a repeat is harmless (at least once)',
     phrase: 'Send a request again if no answer comes',

@@ -259,5 +259,5 @@ function getSizeAdvice(voters: number): string {
   if (voters < 3) return 'Fewer than three servers survive no failure: run three or five, across three zones.';
   if (voters < 5)
     return `With ${voters} servers, a second failure stops everything, so run three or five across three zones: five survive two failures.`;
-  return 'Rather than adding servers, run three or five across three zones, so that one outage can’t take a majority.';
+  return 'Spread three or five across three zones, so that one outage can’t take a majority.';
 }

@@ -194,12 +194,7 @@ export const clientCutOff: RaftFailure = {
         ? `${run.capitalisedName(client)} was frozen, so it couldn’t send anything or read an answer. Its requests ${describeFate(harmId)}.`
         : `Only a leader with a majority of the servers behind it can confirm a ${readMode === 'stale' ? 'write' : 'request'}. ${run.capitalisedName(client)} couldn’t reach that leader, so its requests ${describeFate(harmId)}.`,
       fault,
-      fixes: [
-        !isFrozen &&
-          reads !== undefined && { id: 'read-any-member', changes: { readMode: 'stale' }, trades: ['linearizable'] },
-      ],
-      advice:
-        'No setting helps with writes, because they all need the leader. Give the client a time limit, and decide what it does without the servers.',
+      advice: `No setting helps with writes, because they all need the leader. ${reads && !isFrozen && readMode !== 'stale' ? 'Any server could answer the reads (“stale reads”), if an old value is good enough.' : 'Give the client a time limit, and decide what it does without the servers.'}`,
       expectedDelayMs: fault.durationMs + getWorstMs(run, (period) => getFailoverMs(period) + period.clientTimeoutMs),
     };
   },

@@ -222,7 +222,7 @@ describe('the verdict', () => {
     expect(getRun().scenario.parameters.sessionTimeoutMs).toBe(6_000);
     expect(inRun).toHaveTextContent('6 s');
     expect(byDefault).toHaveTextContent('45 s');
-    expect(getPanel()).toHaveTextContent('The fix Make the write idempotent. The cost A repeat still takes time');
+    expect(getPanel()).toHaveTextContent('The fix Make the write idempotent. The cost Each record needs a stable id');
 
     await pressPrimary('Try the fix');
     await heading(preset('idempotent-consumer').question!);

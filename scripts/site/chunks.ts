@@ -31,6 +31,7 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'page/features/stage/ToolPreview.module.css',
     'page/ui/Slider.module.css',
     'page/state/autoplayRequest.ts',
+    'page/features/story/stateKeys.ts',
     'page/state/workshopProgress.ts',
     'page/state/solvedDares.ts',
     'page/state/bookmarks.ts',
@@ -110,6 +111,7 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   // A room and its notes need these, and must not load the programs for them.
   'file-tab': ['page/state/fileTab.ts', 'page/state/programSubmission.ts', 'runs/grader/programs/listing.ts'],
   continue: ['page/app/front/ContinueLink.tsx'],
+  incident: ['page/app/front/IncidentDialog.tsx'],
   'site-pages': ['page/app/pages/sitePages.ts'],
   // The producer, the result store and the shapes of piles and lanes, which only Raft does without.
   'jobs-shared': [
@@ -131,7 +133,11 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   screens: ['page/features/screens/', 'engine/tours/hideParts.ts', 'engine/tours/routineMessages.ts'],
   tour: ['page/features/tour/TourPage.tsx', 'engine/tours/'],
   // *Share* and *Why?* draft a story too, and must not load its page for that.
-  'story-draft': ['runs/stories/storyRequest.ts', 'page/features/session/analysis/useStory.ts'],
+  'story-draft': [
+    'runs/stories/storyRequest.ts',
+    'page/features/session/analysis/useStory.ts',
+    'page/features/session/analysis/DraftProgress.tsx',
+  ],
   // The dares, *Share*, the menu and an embed all link to a story, and none of them should load the others.
   'story-link': [
     'page/features/session/useStoryHref.ts',

@@ -1,25 +1,24 @@
 import { setStoryWorkerFactory } from '#page/features/session/analysis/useStory.ts';
-import { draftStory } from '#runs/stories/draftStory.ts';
-import type { Story } from '#runs/stories/story.ts';
+import { answerRequest, type StoryMessage } from '#runs/stories/browserWorker.ts';
 
 /** Drafts stories on the main thread. Like a Web Worker, it answers later, with a copy, and not after `stop`. */
 export function useInlineStoryWorker(): void {
   setStoryWorkerFactory(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
-    let listeners: { onMessage(story: Story): void; onError(because: string): void };
+    let listeners: { onMessage(message: StoryMessage): void; onError(because: string): void };
     return {
       listen(onMessage, onError) {
         listeners = { onMessage, onError };
       },
       post(request) {
         timer = setTimeout(() => {
-          let story: Story;
+          const messages: StoryMessage[] = [];
           try {
-            story = structuredClone(draftStory(structuredClone(request)));
+            answerRequest(structuredClone(request), (message) => messages.push(structuredClone(message)));
           } catch (error) {
             return listeners.onError(String(error));
           }
-          listeners.onMessage(story);
+          for (const message of messages) listeners.onMessage(message);
         });
       },
       stop: () => clearTimeout(timer),

@@ -18,6 +18,8 @@ export function reportPendingWork(onChange: typeof listener): void {
   notify();
 }
 
+export const isWorkPending = (kind: WorkKind): boolean => [...pending].some((work) => work.kind === kind);
+
 /** For work that starts and stops repeatedly. Returns a function that sets whether it is pending. */
 export function createWorkFlag(kind: WorkKind): (isPending: boolean) => void {
   const work: Work = { kind };

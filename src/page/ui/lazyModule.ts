@@ -1,5 +1,6 @@
-import { trackWork } from '#common/utils/pendingWork.ts';
+import { isWorkPending, trackWork } from '#common/utils/pendingWork.ts';
 import { checkForNewVersion, NewVersionError, waitWhileUpdating } from './newVersion.ts';
+import { sleep } from './sleep.ts';
 
 /** Code or data behind a dynamic import. */
 export type LazyModule<T> = {
@@ -43,6 +44,8 @@ export async function preloadModules(): Promise<{ readonly total: number; readon
   let failed = 0;
   // The loop also visits the modules that a loaded chunk appends.
   for (const module of modulesToPreload) {
+    // The user is waiting for a seek, which needs the same thread.
+    while (isWorkPending('seek')) await sleep(200);
     await waitWhileUpdating();
     await module.load().catch(() => failed++);
   }

@@ -8,11 +8,13 @@ import {
   expect,
   findAccessibilityViolations,
   getHorizontalOverflow,
+  getPositionMicros,
   goTo,
   LAPTOP,
   PHONE,
   reloadWhenIdle,
   scrubTo,
+  speedUpPlayback,
   test,
   waitForIdle,
   waitForPlayer,
@@ -294,4 +296,34 @@ test('an incident is told without touching the address', async ({ open }) => {
   const measured = await reader.getByRole('region', { name: /^Measured/ }).innerText();
   for (const fact of [/payments database/, /duplicates/, /idempotent/i]) expect(measured).toMatch(fact);
   expect(await reader.locator('body').innerText()).not.toMatch(/photo/i);
+});
+
+test('“Tell your incident” leads through a playground to a story about the author’s harm, in their words', async ({
+  open,
+}) => {
+  const why = 'Our <b>proxy</b> had {no} health checks.';
+  const { page } = await open('#/', LAPTOP);
+  await button(page, 'Tell your incident').click();
+  await page.getByRole('link', { name: /^Uneven workers/ }).waitFor();
+  expect(await findAccessibilityViolations(page)).toEqual([]);
+  await page.getByRole('link', { name: /^Uneven workers/ }).click();
+  await waitForPlayer(page);
+  await button(page, 'Kill a worker').click();
+  await speedUpPlayback(page);
+  await expect.poll(() => getPositionMicros(page)).toBeGreaterThan(25_000_000);
+  await page.getByRole('link', { name: /^Write your story/ }).click();
+
+  const getHeadline = () => field(page, 'Headline').inputValue();
+  await expect.poll(getHeadline).toMatch(/lost/);
+  await field(page, 'Why').fill(why);
+  await page.getByRole('radio', { name: 'Timed out' }).check();
+  await expect.poll(getHeadline).toMatch(/timeout|timed out|gave up/);
+  const help = await field(page, 'What helps').inputValue();
+  await field(page, 'What helps').fill('');
+  await field(page, 'Why').focus();
+  expect(await field(page, 'What helps').inputValue()).toBe(help);
+
+  const { page: reader } = await open(await getAddress(page), PHONE);
+  await reader.getByRole('heading', { name: /timeout|timed out|gave up/ }).waitFor();
+  await reader.getByText(why, { exact: true }).waitFor();
 });

@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import { workshops } from '#worlds/registry/workshops/workshops.prepared.ts';
 import { to } from '../../state/route.ts';
 import { listStoredKeys, useStored } from '../../state/storage.ts';
@@ -11,6 +12,7 @@ import { useMainStep } from './mainStep.ts';
 import { SystemCard } from './SystemCard.tsx';
 
 const ContinueLink = lazyComponent('your unfinished work', () => import('./ContinueLink.tsx'), { silent: true });
+const IncidentDialog = lazyComponent('the list of systems', () => import('./IncidentDialog.tsx'));
 
 type Row = { readonly href: string; readonly title: string; readonly text: string };
 
@@ -32,6 +34,7 @@ export default function FrontPage({ query }: { readonly query: URLSearchParams }
   // A first visit doesn't load the code that looks for work.
   const hasBeenHere = useStored(() => listStoredKeys('lockstep.').length > 0);
   const { label, href, workId } = useMainStep();
+  const [isTelling, setTelling] = useState(false);
   return (
     <>
       <div className={styles.top}>
@@ -51,8 +54,18 @@ export default function FrontPage({ query }: { readonly query: URLSearchParams }
           <MoreLink href={to.playground} resumes="playground">
             Open the playground
           </MoreLink>
+          <button
+            type="button"
+            className={cx(page.link, styles.tell)}
+            aria-haspopup="dialog"
+            onClick={() => setTelling(true)}
+          >
+            Tell your incident
+            <ChevronRightIcon size={16} />
+          </button>
         </div>
       </div>
+      {isTelling && <IncidentDialog onClose={() => setTelling(false)} />}
       <div className={cx(page.page, styles.sections)}>
         <Systems />
         <div className={styles.lists}>

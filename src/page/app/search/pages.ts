@@ -1,5 +1,5 @@
 import { programList } from '#worlds/registry/workshops/programList.prepared.ts';
-import { EDITOR_STATE_KEY } from '../../features/story/editStory.ts';
+import { EDITOR_STATE_KEY } from '../../features/story/stateKeys.ts';
 import { to, toStoryLink } from '../../state/route.ts';
 import { CHECK_LINK, type DescribedLink, IMPORT_LINK } from '../toolLinks.ts';
 import { getContentWords, normalize } from './query.ts';

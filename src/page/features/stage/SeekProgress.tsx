@@ -10,7 +10,7 @@ import styles from './SeekProgress.module.css';
 const DELAY_MS = 400;
 
 /** Covers the stage with a progress bar during a long seek. Its parent must be positioned. */
-export function SeekProgress() {
+export function SeekProgress({ canStop = true }) {
   const { playable } = getComparison(useSessionStore());
   const [isLong, setLong] = useState(false);
   useEffect(() => {
@@ -31,10 +31,10 @@ export function SeekProgress() {
       reset();
     };
   }, [playable]);
-  return isLong && <ProgressBar />;
+  return isLong && <ProgressBar canStop={canStop} />;
 }
 
-function ProgressBar() {
+function ProgressBar({ canStop }: { readonly canStop: boolean }) {
   const first = useSessionStore();
   const second = useSecondSession(first) ?? first;
   const percent = (useStore(first.seekProgress) + useStore(second.seekProgress)) / 2;
@@ -44,7 +44,7 @@ function ProgressBar() {
         Fast-forwarding the run…
         <progress max={100} value={Math.floor(percent)} />
       </label>
-      {!first.isRemoteControlled() && <Button onClick={first.getState().stopSeek}>Stop here</Button>}
+      {canStop && !first.isRemoteControlled() && <Button onClick={first.getState().stopSeek}>Stop here</Button>}
     </div>
   );
 }

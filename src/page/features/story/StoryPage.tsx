@@ -3,6 +3,7 @@ import type { OpenedLink } from '#engine/simulation/scenarios/linkFormat.ts';
 import { queryToLink } from '../../state/queryLink.ts';
 import { hasStory } from '../../state/storyLink.ts';
 import { useStory } from '../session/analysis/useStory.ts';
+import { WaitingPage } from './DraftStatus.tsx';
 import { type OpenedStory, openStory } from './openedStory.ts';
 import { StoryPlayer, type StoryPlayerProps } from './StoryPlayer.tsx';
 import { useTimedStops } from './useTimedStops.ts';
@@ -34,6 +35,7 @@ function Story({ link, opening, ...props }: Props & { readonly link: string; rea
 
 function Reader({ opened, ...rest }: Props & { readonly opened: OpenedStory; readonly isEmbedded: boolean }) {
   const draft = useStory(opened.isPlayground ? opened.request : undefined);
-  const timed = useTimedStops(opened);
-  return timed && <StoryPlayer opened={opened} stops={timed.stops} {...draft} {...rest} />;
+  const { timed, progress } = useTimedStops(opened, draft.limit !== undefined);
+  if (timed === undefined) return <WaitingPage progress={progress} />;
+  return <StoryPlayer opened={opened} stops={timed.stops} {...draft} {...rest} />;
 }

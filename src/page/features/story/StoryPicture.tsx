@@ -8,6 +8,7 @@ import { getWorldModule } from '../../state/worldModules.ts';
 import { SessionContext, useHeadline } from '../session/useSession.ts';
 import { AccessibleNodeTable } from '../stage/AccessibleNodeTable.tsx';
 import type { SceneController } from '../stage/index.ts';
+import { SeekProgress } from '../stage/SeekProgress.tsx';
 import { CanInjectFaultsContext } from '../stage/tools/toolStore.ts';
 import { WorldStage } from '../stage/WorldStage.tsx';
 import { createPlayhead, isPlaying } from './playhead.ts';
@@ -37,6 +38,7 @@ export function StoryPicture({ scenario, isPlayground, label, atMicros, plays, t
   const [playhead] = useState(() => createPlayhead(scenario, isPlayground, plays ? 0 : atMicros));
   const isStill = !useStore(playhead.store, isPlaying);
   const hasArrived = useStore(playhead.store, ({ micros, isSeeking }) => micros === atMicros && !isSeeking);
+  const halt = useStore(playhead.store, ({ halt }) => halt);
   const [controller, setController] = useState<SceneController>();
   const picture = useMemo(
     () => drawStory(getWorldModule(scenario.world).get()!.drawing, hiddenParts ?? [], isStill),
@@ -55,12 +57,14 @@ export function StoryPicture({ scenario, isPlayground, label, atMicros, plays, t
     <div className={styles.side}>
       <SessionContext value={playhead.session}>
         {!isPlayground && <Figure label={label} />}
+        {halt && <p className={styles.figure}>{halt}</p>}
         <div className={styles.scene}>
           <div className={styles.stage} inert>
             <CanInjectFaultsContext value={false}>
               <WorldStage world={picture} isIllustration onController={setController} />
             </CanInjectFaultsContext>
           </div>
+          <SeekProgress canStop={false} />
           {controller && onPoint && <Pointers {...{ controller, targets, onPoint }} />}
           {controller && isStill && <NodeTable controller={controller} />}
         </div>

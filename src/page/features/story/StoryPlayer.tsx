@@ -16,13 +16,15 @@ import { useDoubleTapGuard } from '../screens/useDoubleTapGuard.ts';
 import { useScreenKeys } from '../screens/useScreenKeys.ts';
 import type { StoryDraft } from '../session/analysis/useStory.ts';
 import { Comparison } from './Comparison.tsx';
-import { editStory, openOwnStory, readOwnStoryKey, STORY_STATE_KEY } from './editStory.ts';
+import { DraftStatus } from './DraftStatus.tsx';
+import { editStory, openOwnStory, readOwnStoryKey } from './editStory.ts';
 import type { OpenedStory } from './openedStory.ts';
 import { SecondActSteps } from './SecondActSteps.tsx';
 import { StepList } from './StepList.tsx';
 import styles from './Story.module.css';
 import { StoryFrame } from './StoryFrame.tsx';
 import { AuthorsTexts, Summary, Verdict } from './Summary.tsx';
+import { STORY_STATE_KEY } from './stateKeys.ts';
 import { getStillAt, type TimedStop } from './steps.ts';
 import { tellStory } from './telling.ts';
 
@@ -97,7 +99,8 @@ function usePlace(hasHistory: boolean) {
 }
 
 /** Plays a story's screens. */
-export function StoryPlayer({ opened, stops, story, hasFailed, isEmbedded, siteMenu, renderByline }: StoryPlayerProps) {
+export function StoryPlayer({ opened, stops, isEmbedded, siteMenu, renderByline, ...draft }: StoryPlayerProps) {
+  const { story, hasFailed, limit } = draft;
   const { request, view, isPlayground } = opened;
   const { scenario, endMicros } = request;
   const { lang } = scenario;
@@ -146,8 +149,9 @@ export function StoryPlayer({ opened, stops, story, hasFailed, isEmbedded, siteM
     saveBookmark('reading', { ...place, name: topic || runTitle, isFinished: isLast });
   }, [hasTurnedPage, index, chosen, isLast, topic, runTitle]);
 
-  const summaryStill = story?.still ?? { atMicros: endMicros, subject: '' };
   const betStill = { atMicros: msToMicros(scenario.opensAtMs ?? 0), subject: '' };
+  // Once the draft has given up, the picture doesn't go on towards the end either.
+  const summaryStill = story?.still ?? (limit ? betStill : { atMicros: endMicros, subject: '' });
   const stepStill = shown.atMicros !== undefined && getStillAt(screen === 'steps' ? steps : act!.steps, shown.atMicros);
   const still = stepStill || (screen === 'bet' ? betStill : summaryStill);
   const isOpening = index === 0 && !hasBet;
@@ -234,13 +238,7 @@ export function StoryPlayer({ opened, stops, story, hasFailed, isEmbedded, siteM
             {headline === undefined && <AuthorsTexts {...{ why, help, lang }} />}
             {headline === undefined && hasByline && renderByline(scenario)}
             {!isPlayground && <p className={styles.small}>A simulation. The picture shows how the run ended.</p>}
-            {isPlayground && story === undefined && (
-              <p className={styles.small}>
-                {hasFailed
-                  ? 'We couldn’t work out this run’s story, perhaps because the run is too long. Press “Try it yourself” to open it in the playground.'
-                  : 'Finding out what happened in this run …'}
-              </p>
-            )}
+            {isPlayground && story === undefined && <DraftStatus {...{ opened, draft, linkProps }} />}
           </>
         )}
         {shown.kind === 'steps' && (

@@ -4,14 +4,12 @@ import { openAfresh } from '../../state/navigation.ts';
 import { parseRoute, SAVED_STORY_KEY } from '../../state/route.ts';
 import { type ToldRun, writeStoryLink } from '../../state/storyLink.ts';
 import { readScreenState } from '../screens/screenHistory.ts';
+import { EDITOR_STATE_KEY, STORY_STATE_KEY } from './stateKeys.ts';
 
 /*
  * The editor has the story's own address, so history entries hold what only the author's browser should know. A saved
  * story's key travels in them between the editor, the reader's page and the player.
  */
-
-export const EDITOR_STATE_KEY = 'storyEditor';
-export const STORY_STATE_KEY = 'story';
 
 export const isEditorEntry = (query: URLSearchParams): boolean =>
   readScreenState(EDITOR_STATE_KEY) !== undefined || query.has(SAVED_STORY_KEY);
@@ -21,6 +19,9 @@ export function readOwnStoryKey(): string | undefined {
   const key = readScreenState(STORY_STATE_KEY)?.key;
   return typeof key === 'string' ? key : undefined;
 }
+
+/** Whether *Tell your incident* has led to this history entry. */
+export const isNewStory = (): boolean => readScreenState(STORY_STATE_KEY)?.isNew === true;
 
 /** Opens the user's own story in the player or on the reader's page. */
 export const openOwnStory = (address: string, key: string): void => openAfresh(address, { [STORY_STATE_KEY]: { key } });

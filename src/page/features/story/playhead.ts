@@ -14,7 +14,13 @@ const LEAD_IN_MS = 2_000;
 const SLICE_MS = 12;
 
 /** `micros` is the moment in view, or the one that a seek is heading for. The run plays until it's `targetMicros`. */
-type Position = { readonly micros: Micros; readonly targetMicros: Micros; readonly isSeeking: boolean };
+type Position = {
+  readonly micros: Micros;
+  readonly targetMicros: Micros;
+  readonly isSeeking: boolean;
+  /** Why the run ends before `micros`, if it does. */
+  readonly halt?: string | undefined;
+};
 
 export const isPlaying = ({ micros, targetMicros }: Position): boolean => micros < targetMicros;
 
@@ -28,7 +34,14 @@ export function createPlayhead(scenario: Scenario, isPlayground: boolean, firstM
   function move(micros: Micros, targetMicros: Micros, wallMs = 0): void {
     const state = { viewMicros: micros, playing: micros < targetMicros };
     session.follow({ getEditableScenario: () => editable, getState: () => state }, SLICE_MS, wallMs);
-    store.setState({ micros, targetMicros, isSeeking: session.getState().pendingSeekMicros !== undefined });
+    const isSeeking = session.getState().pendingSeekMicros !== undefined;
+    const { halt } = session.history();
+    store.setState({
+      micros,
+      targetMicros,
+      isSeeking,
+      halt: halt && halt.atMicros <= micros ? halt.because : undefined,
+    });
   }
 
   const show = (micros: Micros): void => move(micros, micros);

@@ -1,4 +1,5 @@
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useEffectEvent, useMemo, useState } from 'react';
+import { createStore, type StoreApi } from 'zustand/vanilla';
 import { microsToMs } from '#engine/simulation/kernel/time.ts';
 import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
 import type { Stop } from '#engine/simulation/scenarios/types.ts';
@@ -27,11 +28,16 @@ const toOwnSteps = (stops: readonly Stop[] | undefined): OwnSteps => ({
 });
 
 /** Gives each stop the first moment at which its condition holds. */
-async function timeStops({ request, isPlayground }: OpenedStory, stops: readonly Stop[], signal: AbortSignal) {
+async function timeStops(
+  { request, isPlayground }: OpenedStory,
+  stops: readonly Stop[],
+  isStopped: () => boolean,
+  progress: StoreApi<number>,
+) {
   const { session, store, show } = createPlayhead(getSideScenario(request.scenario, 'first'), isPlayground, 0);
   let timed = stops;
   let sliceEndMs = 0;
-  for (let sample = 1; sample <= SAMPLE_COUNT && !signal.aborted && !timed.every(isTimed);) {
+  for (let sample = 1; sample <= SAMPLE_COUNT && !isStopped() && !timed.every(isTimed);) {
     if (performance.now() > sliceEndMs) {
       await new Promise((resolve) => setTimeout(resolve));
       sliceEndMs = performance.now() + SLICE_MS;
@@ -41,20 +47,24 @@ async function timeStops({ request, isPlayground }: OpenedStory, stops: readonly
     if (store.getState().isSeeking) continue;
     const isMet = ({ when }: Stop) => !('atMs' in when) && isRunConditionMet(when, session.getState());
     timed = timed.map((stop) => (isMet(stop) ? { ...stop, when: { atMs: microsToMs(micros) } } : stop));
+    progress.setState(Math.floor((100 * sample) / SAMPLE_COUNT));
     sample++;
   }
   return toOwnSteps(timed);
 }
 
-/** Undefined while the steps' moments are being found. */
-export function useTimedStops(opened: OpenedStory): OwnSteps | undefined {
+/** `timed` is undefined while the steps' moments are being found. `hasGivenUp` ends the search with those found so far. */
+export function useTimedStops(opened: OpenedStory, hasGivenUp = false) {
+  const [progress] = useState(() => createStore(() => 0));
+  const shouldStop = useEffectEvent(() => hasGivenUp);
   const own = useMemo(() => listOwnStops(opened), [opened]);
   const [steps, setSteps] = useState(() => ((own ?? []).every(isTimed) ? toOwnSteps(own) : undefined));
   useEffect(() => {
     if (steps !== undefined) return;
     const controller = new AbortController();
-    void timeStops(opened, own!, controller.signal).then((found) => controller.signal.aborted || setSteps(found));
+    const isStopped = () => controller.signal.aborted || shouldStop();
+    void timeStops(opened, own!, isStopped, progress).then((found) => controller.signal.aborted || setSteps(found));
     return () => controller.abort();
-  }, [opened, own, steps]);
-  return steps;
+  }, [opened, own, steps, progress]);
+  return { timed: steps, progress };
 }

@@ -9,6 +9,7 @@ import { useStory } from '../session/analysis/useStory.ts';
 import { useSessionStore } from '../session/useSession.ts';
 import { Explanations } from '../story/Explanations.tsx';
 import { findCaseQuestion } from './caseQuestion.ts';
+import { DraftNote } from './DraftNote.tsx';
 import { RunSoFar } from './RunSoFar.tsx';
 import { Steps } from './Steps.tsx';
 import { listSteps } from './scoreSteps.ts';
@@ -16,9 +17,6 @@ import { useWhatHelps } from './useWhatHelps.ts';
 import { WatchButton } from './WatchButton.tsx';
 import { WhatHelps } from './WhatHelps.tsx';
 import styles from './Why.module.css';
-
-/** The forecast waits for the story, so that its buttons don't move away under a finger. */
-const DRAFTING = 'Replaying the run to compare …';
 
 type AnswerProps = { readonly query: WhyQuery; readonly isEmbedded: boolean };
 type ScoreAnswerProps = AnswerProps & { readonly score: AskedScore };
@@ -38,7 +36,8 @@ export function ScoreAnswer(props: ScoreAnswerProps) {
   const isPast = traced.length === 0 && story !== undefined;
   const steps = isPast ? story.steps : traced;
   const question = isPast ? story.question : score.meter.kind === 'case' ? answer?.question : undefined;
-  const isDrafting = !draft.story && !draft.hasFailed;
+  // The forecast waits for the story, so that its buttons don't move away under a finger.
+  const isDrafting = draft.progress !== undefined;
   // The story says what a fix has done, and its bars show the other causes.
   const tellsFix = (story?.help ?? story?.failedAttempt) !== undefined;
   const note =
@@ -51,7 +50,8 @@ export function ScoreAnswer(props: ScoreAnswerProps) {
   return (
     <>
       <div className={styles.lead} aria-live="polite" data-lead="">
-        {isDrafting ? <p className={styles.case}>{DRAFTING}</p> : lead && <p>{lead}</p>}
+        <DraftNote {...draft} />
+        {!isDrafting && lead && <p>{lead}</p>}
         {story && <Explanations why={why} help={story.help} earlier={lead} />}
         {!isDrafting && remark && <p>{remark}</p>}
       </div>
@@ -90,11 +90,12 @@ function CaseHelp(props: ScoreAnswerProps) {
   const { score, query } = props;
   const search = useWhatHelps(score, query.askedMicros);
   const [request] = useState(() => toWhyRequest(query.scenario, query.askedMicros, score.asked?.id));
-  const { story, hasFailed } = useStory(request);
-  if (!story && !hasFailed) return <p className={styles.case}>{DRAFTING}</p>;
-  const asked = story?.outcomeId === score.asked?.id ? story : undefined;
+  const draft = useStory(request);
+  if (draft.progress) return <DraftNote {...draft} />;
+  const asked = draft.story?.outcomeId === score.asked?.id ? draft.story : undefined;
   return (
     <>
+      <DraftNote {...draft} />
       {asked && <RunSoFar story={asked} askedMicros={query.askedMicros} />}
       <WhatHelps {...props} {...search} failure={asked?.failure} />
     </>

@@ -6,8 +6,9 @@ import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { PLAYGROUND_PANEL_ID } from '../../../state/panelIds.ts';
 import { Button, Dialog } from '../../../ui/index.ts';
 import { useSessionStore } from '../../session/useSession.ts';
-import { readOwnStoryKey, STORY_STATE_KEY } from '../../story/editStory.ts';
+import { readOwnStoryKey } from '../../story/editStory.ts';
 import { openStory } from '../../story/openedStory.ts';
+import { STORY_STATE_KEY } from '../../story/stateKeys.ts';
 import { getAttribution } from '../authorName.ts';
 import { StoryEditor } from './StoryEditor.tsx';
 

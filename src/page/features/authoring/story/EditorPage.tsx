@@ -19,8 +19,9 @@ import { Button, DownloadIcon, ErrorMessage, LinkIcon, StatusLine } from '../../
 import { usePageTitle } from '../../../ui/usePageTitle.ts';
 import { readScreenState } from '../../screens/screenHistory.ts';
 import { writeRunFile } from '../../share/runFile.ts';
-import { EDITOR_STATE_KEY, openOwnStory } from '../../story/editStory.ts';
+import { openOwnStory } from '../../story/editStory.ts';
 import { describeOmissions, openStory } from '../../story/openedStory.ts';
+import { EDITOR_STATE_KEY } from '../../story/stateKeys.ts';
 import { WithWorld } from '../../story/WithWorld.tsx';
 import { UnsavedText } from '../../versions/UnsavedText.tsx';
 import { Versions } from '../../versions/Versions.tsx';

@@ -1,12 +1,15 @@
 import { type ReactNode, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import { formatMoment } from '#common/format/clock.ts';
+import { formatMs } from '#common/format/duration.ts';
 import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import { DAY_MS } from '#engine/simulation/scenarios/commands.ts';
+import { describeEventLimit } from '#engine/simulation/scenarios/eventLimit.ts';
 import { MAX_STOP_TARGETS, MAX_STOPS, MAX_TEXT_LENGTHS } from '#engine/simulation/scenarios/shape.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { Button, NumberField, PlusIcon } from '../../../ui/index.ts';
 import { useUndo } from '../../../ui/useUndo.tsx';
+import { Waiting, WaitingPage } from '../../story/DraftStatus.tsx';
 import { countStaleTexts, type OpenedStory } from '../../story/openedStory.ts';
 import { StoryFrame } from '../../story/StoryFrame.tsx';
 import { Summary } from '../../story/Summary.tsx';
@@ -48,12 +51,15 @@ type Props = {
 
 /** The one editor for a run's headline, explanations, steps, bet, names and author. */
 export function StoryEditor(props: Props) {
-  const original = useTimedStops(props.opened);
-  return original && <Editor {...props} original={original} />;
+  const { timed, progress } = useTimedStops(props.opened);
+  return timed ? <Editor {...props} original={timed} /> : <WaitingPage progress={progress} />;
 }
 
 /** A power of ten that gives the slider 100 to 1,000 positions, unless the run is very short. */
 const getSliderStepMs = (endMs: number): number => 10 ** Math.max(0, Math.floor(Math.log10(endMs / 100)));
+
+const adviseEarlierEnd = (shorterMs: number): string =>
+  `To get our draft, end the story by ${formatMs(shorterMs)}. If it has later actions, remove them first with “Change the run”.`;
 
 /** A moment has one step, so a new one goes to the nearest moment that has none. */
 function findFreeMicros(steps: readonly TimedStop[], atMicros: Micros, gapMicros: Micros, endMicros: Micros): Micros {
@@ -67,11 +73,13 @@ function Editor({ opened, original, atMs, onChange, children, ...frame }: Props 
   const { isPlayground } = opened;
   const [{ edits, isByUser }, setState] = useState(() => ({ edits: toEdits(opened, original.stops), isByUser: false }));
   const scenario = useMemo(() => applyEdits(opened, original, edits), [opened, original, edits]);
-  const { request, story, hasFailed } = useDraft(scenario, isPlayground);
+  const { request, story, hasFailed, limit, progress } = useDraft(scenario, isPlayground);
   const drafted = useMemo(() => story && toDraftedStops(story), [story]);
-  const [chosenMicros, setMicros] = useState(msToMicros(atMs ?? edits.endMs));
+  const [chosenMicros, setMicros] = useState<Micros>();
+  const [firstMicros] = useState(msToMicros(atMs ?? edits.endMs));
   const { offerUndo, notice } = useUndo();
-  const atMicros = Math.min(chosenMicros, request.endMicros);
+  // Once the draft has given up, the picture doesn't go on towards the end either.
+  const atMicros = Math.min(chosenMicros ?? (limit ? 0 : firstMicros), request.endMicros);
   const steps = edits.steps ?? drafted ?? [];
   const hasSteps = edits.steps !== undefined || drafted !== undefined || hasFailed === true;
   const current = steps.find((step) => getStopMicros(step) === atMicros);
@@ -145,6 +153,7 @@ function Editor({ opened, original, atMs, onChange, children, ...frame }: Props 
       onPoint={current && point}
     >
       <div className={styles.fields}>
+        {limit && !progress && <p className={styles.stale}>{describeEventLimit(limit, adviseEarlierEnd)}</p>}
         {staleCount > 1 && (
           <p className={styles.stale}>
             {`The run has changed, so check the ${staleCount} marked parts below. Readers won’t get them until you confirm them.`}
@@ -191,12 +200,8 @@ function Editor({ opened, original, atMs, onChange, children, ...frame }: Props 
         />
         <section>
           <h2 className={styles.label}>Steps</h2>
-          {steps.length === 0 && (
-            <p className={styles.hint}>
-              {hasSteps
-                ? 'Drag the slider to a moment, and add a step there.'
-                : 'Finding out what happened in this run …'}
-            </p>
+          {steps.length === 0 && hasSteps && (
+            <p className={styles.hint}>Drag the slider to a moment, and add a step there.</p>
           )}
           <ol>
             {steps.map((step, index) => (
@@ -254,7 +259,10 @@ function Editor({ opened, original, atMs, onChange, children, ...frame }: Props 
         />
 
         {children}
-        <div className={styles.notice}>{notice}</div>
+        <div className={styles.notice}>
+          {notice}
+          {progress && <Waiting progress={progress} />}
+        </div>
       </div>
     </StoryFrame>
   );

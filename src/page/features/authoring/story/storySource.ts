@@ -8,7 +8,7 @@ import type { OpenLinkResult } from '../../../state/openLink.ts';
 import { SAVED_STORY_KEY } from '../../../state/route.ts';
 import { getStoryDraft, openSavedStory } from '../../../state/savedStories.ts';
 import { readScreenState } from '../../screens/screenHistory.ts';
-import { EDITOR_STATE_KEY } from '../../story/editStory.ts';
+import { EDITOR_STATE_KEY } from '../../story/stateKeys.ts';
 import { openAddress } from '../../story/WithWorld.tsx';
 
 /** Where the editor's story comes from: its saved `text`, or else the address. */

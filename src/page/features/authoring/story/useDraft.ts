@@ -27,5 +27,5 @@ export function useDraft(scenario: Scenario, isDrafted: boolean): StoryDraft & {
   const draft = useStory(isDrafted ? request : undefined);
   const [last, setLast] = useState(draft);
   if (draft !== last && (draft.story || draft.hasFailed)) setLast(draft);
-  return { ...last, request };
+  return { ...last, request, progress: draft.progress };
 }

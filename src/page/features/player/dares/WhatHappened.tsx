@@ -3,10 +3,16 @@ import { getMomentKeys } from '../../../state/viewLink.ts';
 import { ChevronRightIcon, useIsPhone } from '../../../ui/index.ts';
 import { useSession, useSessionStore } from '../../session/useSession.ts';
 import { useStoryHref } from '../../session/useStoryHref.ts';
-import { editStory, readOwnStoryKey } from '../../story/editStory.ts';
+import { editStory, isNewStory, readOwnStoryKey } from '../../story/editStory.ts';
 import { useNavigationContext } from '../navigationContext.ts';
 import styles from './Dares.module.css';
 import { useReceivedRun } from './receivedRun.ts';
+
+const LABELS = {
+  received: ['What happened?', 'See this run’s story'],
+  own: ['Back to your story', 'Edit it with this run'],
+  new: ['Write your story', 'once you’ve broken the system'],
+} as const;
 
 /** The link to the run's story, or to its editor for its author: a strip above a phone's picture, and otherwise a card above the controls. */
 export function WhatHappened({ children }: { readonly children?: ReactNode }) {
@@ -15,6 +21,7 @@ export function WhatHappened({ children }: { readonly children?: ReactNode }) {
   const { linkView } = useNavigationContext();
   const href = useStoryHref(linkView);
   const isOwn = useSession(({ scenario }) => scenario.story !== undefined) && readOwnStoryKey() !== undefined;
+  const [title, advice] = LABELS[!isOwn ? 'received' : isNewStory() ? 'new' : 'own'];
   function edit(event: MouseEvent): void {
     event.preventDefault();
     editStory(session.getState(), { ...linkView, ...getMomentKeys(session.getState()) });
@@ -23,8 +30,7 @@ export function WhatHappened({ children }: { readonly children?: ReactNode }) {
     <div className={isPhone ? styles.strip : styles.card}>
       <a className={isPhone ? styles.line : styles.story} href={href} onClick={isOwn ? edit : undefined}>
         <span>
-          <b>{isOwn ? 'Back to your story' : 'What happened?'}</b>{' '}
-          {isOwn ? 'Edit it with this run' : 'See this run’s story'}
+          <b>{title}</b> {advice}
         </span>
         <ChevronRightIcon size={isPhone ? 14 : 20} />
       </a>

@@ -1,24 +1,32 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { EventLimit } from '#engine/simulation/scenarios/eventLimit.ts';
+import type { StoryMessage } from '#runs/stories/browserWorker.ts';
 import type { Story } from '#runs/stories/story.ts';
 import type { StoryRequest } from '#runs/stories/storyRequest.ts';
 import type { WorkerConnection } from '../../../ui/workerClient.ts';
 import { startWorker } from '../../../workers/startWorker.ts';
 
-/** Neither field is set while the story is being drafted. */
-export type StoryDraft = { readonly story?: Story; readonly hasFailed?: true };
+export type StoryDraft = {
+  readonly story?: Story;
+  readonly hasFailed?: true;
+  /** The draft has failed because its run has too many events. */
+  readonly limit?: EventLimit;
+  /** While the story is being drafted, in percent. It's a store, so that only its bar renders again. */
+  readonly progress?: StoreApi<number> | undefined;
+};
 
-let startStoryWorker = (): WorkerConnection<StoryRequest, Story> => startWorker('story');
+let startStoryWorker = (): WorkerConnection<StoryRequest, StoryMessage> => startWorker('story');
 
 /** For tests, which supply a worker that runs on the main thread. */
 export function setStoryWorkerFactory(factory: typeof startStoryWorker): void {
   startStoryWorker = factory;
 }
 
-const PENDING: StoryDraft = {};
-
 /** Drafts a story in a worker of its own. Memoise the request. */
 export function useStory(request: StoryRequest | undefined): StoryDraft {
   const [result, setResult] = useState<StoryDraft & { readonly request: StoryRequest }>();
+  const pending = useMemo<StoryDraft>(() => (request ? { progress: createStore(() => 0) } : {}), [request]);
   useEffect(() => {
     if (request === undefined) return;
     try {
@@ -28,7 +36,10 @@ export function useStory(request: StoryRequest | undefined): StoryDraft {
         setResult({ ...draft, request });
       };
       worker.listen(
-        (story) => finish({ story }),
+        (message) => {
+          if ('percent' in message) pending.progress!.setState(message.percent);
+          else finish('story' in message ? message : { ...message, hasFailed: true });
+        },
         () => finish({ hasFailed: true }),
       );
       worker.post(request);
@@ -37,6 +48,6 @@ export function useStory(request: StoryRequest | undefined): StoryDraft {
       // The browser refused to start a worker.
       setResult({ hasFailed: true, request });
     }
-  }, [request]);
-  return request !== undefined && result?.request === request ? result : PENDING;
+  }, [request, pending]);
+  return request !== undefined && result?.request === request ? result : pending;
 }

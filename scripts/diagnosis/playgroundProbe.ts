@@ -28,12 +28,12 @@ export function probePlayground({ session, playground, status }: PlaygroundCase)
   const run = toPlaygroundRun(session, playground);
   const help = complete(findWhatHelps(run, { ...question, nowMicros: viewMicros, usual: opened.parameters }));
   const steps = listSteps(question, answer);
-  const { headline, detail, help: fix } = draftStory(toWhyRequest(scenario, viewMicros, question.asked?.id));
+  const { headline, detail, why, help: fix } = draftStory(toWhyRequest(scenario, viewMicros, question.asked?.id, true));
   return {
     link: linkTo(scenario, { viewMs: microsToMs(viewMicros) }, catalogue)!,
     status,
     answer: [
-      [headline, detail, fix].filter(Boolean).join(' '),
+      [headline, detail, why, fix].filter(Boolean).join(' '),
       ...describeAnswer(answer && { ...answer, steps }).answer,
       ...toLines(help, world),
     ],

@@ -10,7 +10,7 @@ import { getPlayground, openPlayground, SETUP_IDS } from '../support/playground/
 import { runCli } from '../support/runCli.ts';
 
 const readFailure = async (command: string, link: string, endMs: number) =>
-  JSON.parse((await runCli([command, link, '--until-ms', String(endMs), '--json'])).stdout).failures[0];
+  JSON.parse((await runCli([command, link, '--until-ms', String(Math.floor(endMs)), '--json'])).stdout).failures[0];
 
 const BUTTONS = SETUP_IDS.flatMap((setupId) =>
   getPlayground(setupId)

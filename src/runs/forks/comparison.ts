@@ -109,9 +109,11 @@ function findDisplacement(
     : ['refused', 'failed', 'wrong'];
   const harms = all.filter((other) => other !== improved && harmKinds.includes(other.outcome.kind));
   const findLargest = (candidates: readonly Difference[]) => candidates.toSorted((a, b) => getGap(b) - getGap(a))[0];
-  // A client is no better off if its job is rejected instead of timing out.
+  // A client is no better off if its job is rejected instead of timing out, unless that has ended the waiting.
   const failsAsOften = sumBy(harms, getGap) >= (1 - MIN_CLEAR_SHARE) * improved.gain;
-  if (isOverload && failsAsOften && moreDone < MIN_CLEAR_SHARE * improved.gain) return findLargest(harms);
+  const endsWaiting = all.some(({ outcome, verdict }) => outcome.kind === 'waiting' && verdict === 'prevented');
+  if (isOverload && failsAsOften && !endsWaiting && moreDone < MIN_CLEAR_SHARE * improved.gain)
+    return findLargest(harms);
 
   const worse = harms.filter(({ outcome }) => WEIGHTS[outcome.kind] > WEIGHTS[kind]);
   const movedCount = sumBy(worse, getGap);

@@ -23,6 +23,7 @@ import { planSecondAct } from './secondAct.ts';
 import { listSteps } from './steps.ts';
 import type { Still, Story, StoryStep } from './story.ts';
 import type { StoryRequest } from './storyRequest.ts';
+import { hasCauseOfWorst } from './subject.ts';
 import { summarize } from './summary.ts';
 
 /** Gets the share of the work that is done, as far as that can be estimated. */
@@ -38,7 +39,9 @@ export function openReplays({ scenario, endMicros, isOngoing }: StoryRequest, on
 /** Finds the facts of a playground's run, and words them. The same request always gives the same story. */
 export function draftStory(request: StoryRequest, onProgress?: ProgressListener): Story {
   const replays = openReplays(request, onProgress);
-  return tellStory(replays, investigate(replays, request.outcomeId));
+  const { outcomeId, isOutcomeLoose } = request;
+  const isWorstMeant = isOutcomeLoose && hasCauseOfWorst(replays, outcomeId);
+  return tellStory(replays, investigate(replays, isWorstMeant ? undefined : outcomeId));
 }
 
 export function tellStory(replays: Replays, findings: Findings): Story {

@@ -6,7 +6,6 @@ import { detect, detectTriggered, type Match } from '../analysis/fixes/matches.t
 import { findOnsetMs } from '../analysis/fixes/onset.ts';
 import { type ApplicableFix, listStandardFixes } from '../analysis/fixes/standardFixes.ts';
 import { getHarms, type RunSummary } from '../analysis/fixes/summary.ts';
-import { getGap } from '../forks/comparison.ts';
 import type { Action } from './actions.ts';
 import type { CauseFindings } from './causes.ts';
 import { type FixEffect, helps, judgeFix } from './effects.ts';
@@ -37,17 +36,21 @@ export type FailureFindings = Suspect & {
 /** Names the failure behind a harm of the actual run, and replays its standard fixes. */
 export function findFailure(replays: Replays, outcome: Outcome, causes: CauseFindings): FailureFindings | undefined {
   const examined: FailureFindings[] = [];
-  const isAnswer = ({ cures, match }: FailureFindings) => cures.some(helps) || match.advice !== undefined;
+  // A general failure's fix that only waits for the fault's end says little about the cause.
+  const listProofs = ({ cures, match }: FailureFindings) =>
+    cures.filter((cure) => helps(cure) && !(match.failure.isGeneral && cure.horizon === 'repaired'));
+  const isAnswer = (findings: FailureFindings) =>
+    listProofs(findings).length > 0 || findings.match.advice !== undefined;
   for (const suspect of listSuspects(replays, outcome, causes, [])) {
     if (suspect.match.failure.isGeneral && examined.some(isAnswer)) break;
     const findings = tryStandardFixes(replays, outcome, suspect);
-    if (findings.cures.some(removesMost)) return findings;
+    if (listProofs(findings).some(removesMost)) return findings;
     examined.push(findings);
   }
   // A failure can be present without being the cause. Then its fixes don't change the figure.
   const lowersFigure = ({ verdict }: Cure) => verdict !== 'unclear' && verdict !== 'worsened';
   return (
-    examined.find(({ cures }) => cures.some(helps)) ??
+    examined.find((findings) => listProofs(findings).length > 0) ??
     examined.find(isAnswer) ??
     examined.find(({ cures }) => cures.length === 0 || cures.some(lowersFigure))
   );
@@ -65,7 +68,7 @@ export function findPreventedFailure(
   return suspects.find(({ match }) => match.fixes?.some((fix) => fix && fixIds.includes(fix.id))) ?? suspects[0];
 }
 
-const removesMost = (cure: Cure): boolean => helps(cure) && -2 * getGap(cure.evidence) > cure.evidence.other;
+const removesMost = ({ evidence }: Cure): boolean => 2 * evidence.amount < evidence.other;
 
 function tryStandardFixes(replays: Replays, outcome: Outcome, suspect: Suspect): FailureFindings {
   const { world, scenario, playground } = replays.run;

@@ -134,6 +134,12 @@ const WORDS: ByWorld<WorldWords> = {
       jobsDoneTwice: DONE_TWICE,
       acknowledgedLost: { ...LOST, noun: 'confirmed job', harmIds: ['noAcknowledgedJobLost'] },
       deadLetters: GIVEN_UP,
+      highestTerm: {
+        title: 'Elections',
+        event: 'the servers began {}',
+        noun: 'new term',
+        harmIds: ['elections', 'leaderChanges'],
+      },
     },
     setups: {
       'sandbox-raft': {
@@ -215,7 +221,7 @@ const WORDS: ByWorld<WorldWords> = {
 /** A run and the setup whose meters it has. */
 type Setting = { readonly world: { readonly id: string }; readonly playground: { readonly preset: string } };
 
-/** Undefined for a meter that no client feels. */
+/** Undefined for most meters that no client feels. */
 export function findHarmWords({ world, playground }: Setting, { id }: Outcome): HarmWords | undefined {
   const { harms, setups } = getForWorld(WORDS, world.id);
   return setups[playground.preset]?.harms?.[id] ?? harms[id];

@@ -12,6 +12,8 @@ export type StoryRequest = {
   readonly endMicros: Micros;
   /** The meter that *Why?* asks about, or that an author chose. Without it, the story is about the run's worst outcome. */
   readonly outcomeId?: string | undefined;
+  /** The status line only happened to name that meter, so the worst harm of the same cause takes its place. */
+  readonly isOutcomeLoose?: boolean | undefined;
   /** The run goes on after `endMicros`. */
   readonly isOngoing?: true;
 };
@@ -40,11 +42,12 @@ export function toStoryRequest(scenario: Scenario, viewMs = 0): StoryRequest {
 }
 
 /** What *Why?* asks for: the story up to a moment, about a meter. */
-export const toWhyRequest = (scenario: Scenario, askedMicros: Micros, outcomeId: string | undefined): StoryRequest => ({
-  ...cutRun(scenario, askedMicros),
-  outcomeId,
-  isOngoing: true,
-});
+export const toWhyRequest = (
+  scenario: Scenario,
+  askedMicros: Micros,
+  outcomeId: string | undefined,
+  isOutcomeLoose = false,
+): StoryRequest => ({ ...cutRun(scenario, askedMicros), outcomeId, isOutcomeLoose, isOngoing: true });
 
 function cutRun(scenario: Scenario, endMicros: Micros): StoryRequest {
   const script = scenario.script.filter((entry) => getEntryMicros(entry) <= endMicros);

@@ -3,6 +3,7 @@ import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import type { Difference } from '../forks/comparison.ts';
 import { WEIGHTS } from '../playback/scoreboard.ts';
 import type { Action } from './actions.ts';
+import { findCause } from './causes.ts';
 import { isAimedAt, judgeFix } from './effects.ts';
 import { getSeverity, isGrave, isHarm, isLevel, isTrouble, type MeasuredHarm } from './harms.ts';
 import type { Replay, Replays } from './replays.ts';
@@ -43,6 +44,17 @@ export function selectSubject(replays: Replays, askedId: string | undefined) {
   if (prevention === undefined || worst === undefined) return { harms, prevention };
   const outweighsWorst = weigh(prevention) > weigh(worst) || prevention.cost?.outcome === worst.outcome;
   return { harms, prevention: outweighsWorst ? prevention : undefined };
+}
+
+/** Whether a harm of the run has a cause that its worst harm has too. */
+export function hasCauseOfWorst(replays: Replays, outcomeId: string | undefined): boolean {
+  const { harms, prevention } = selectSubject(replays, undefined);
+  const asked = harms.find(({ outcome }) => outcome.id === outcomeId);
+  if (asked === undefined || asked === harms[0] || prevention) return false;
+  const [own, worst] = [asked, harms[0]!].map(
+    ({ outcome }): readonly Action[] => findCause(replays, outcome).cause.actions,
+  );
+  return own!.some((action) => worst!.includes(action));
 }
 
 /** How much more than its size a harm matters to someone who has tried the run's fixes. */

@@ -76,7 +76,7 @@ export function askStory({ session, playground, state }: PlaygroundDriver, outco
     playground,
     playground.outcomes.find(({ id }) => id === outcomeId),
   );
-  const story = draftStory(toWhyRequest(state.scenario, state.viewMicros, asked?.id));
+  const story = draftStory(toWhyRequest(state.scenario, state.viewMicros, asked?.id, outcomeId === undefined));
   return { ...story, cures: story.comparison.bars.filter(({ kind }) => kind === 'cure') };
 }
 

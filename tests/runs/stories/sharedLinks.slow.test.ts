@@ -68,7 +68,7 @@ it.each<[keyof typeof SHARED_LINKS, object]>([
     'backoff-postpones',
     {
       amount: 10,
-      cures: [{ id: 'backoff', horizon: 'repaired', amount: 5 }],
+      story: { failure: { id: 'too-few-attempts' } },
     },
   ],
   [

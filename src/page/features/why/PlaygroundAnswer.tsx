@@ -27,7 +27,7 @@ export function ScoreAnswer(props: ScoreAnswerProps) {
   const { answer, isLoading, side, scenario, askedMicros } = query;
   const playground = usePlayground();
   const search = useWhatHelps(score, askedMicros);
-  const [request] = useState(() => toWhyRequest(scenario, askedMicros, score.asked?.id));
+  const [request] = useState(() => toWhyRequest(scenario, askedMicros, score.asked?.id, score.meterId === undefined));
   const draft = useStory(request);
   const isOtherMeter = score.meterId !== undefined && score.meterId !== draft.story?.outcomeId;
   const story = draft.story?.kind === 'calm' || isOtherMeter ? undefined : draft.story;

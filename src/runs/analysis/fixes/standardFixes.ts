@@ -46,20 +46,20 @@ export function listStandardFixes(
   return [...applicable.filter(({ setting }) => setting), ...applicable.filter(({ setting }) => !setting)];
 }
 
-/** The option that is a form of the fix, and comes nearest to its values. A row can list a fix for both directions. */
+/**
+ * The option that is a form of the fix: it lists the fix, and moves the first setting that the fix changes the same way.
+ * A row can list a fix for both directions, or for its side effect. Of several, the one with the nearest value counts.
+ */
 function findControl({ id, changes }: StandardFix, settings: readonly FixSetting[], current: Parameters) {
-  const listShared = ({ option }: FixSetting) =>
-    Object.entries(option.values)
-      .filter(([name, value]) => name in changes && changes[name] !== current[name] && value !== current[name])
-      .map(([name, value]) => ({ from: Number(current[name]), offered: Number(value), wanted: Number(changes[name]) }));
-  const isFormOfFix = (setting: FixSetting) => {
-    const shared = listShared(setting);
-    const isOpposite = shared.some(({ from, offered, wanted }) => (offered - from) * (wanted - from) < 0);
-    return setting.option.fixIds?.includes(id) === true && shared.length > 0 && !isOpposite;
-  };
-  const getDistance = (setting: FixSetting) => {
-    const { offered, wanted } = listShared(setting)[0]!;
-    return Math.abs(offered - wanted) || 0;
-  };
-  return least(settings.filter(isFormOfFix), getDistance);
+  const name = Object.keys(changes).find((key) => changes[key] !== current[key]);
+  if (name === undefined) return undefined;
+  const [from, wanted] = [current[name], changes[name]];
+  const getOffered = (setting: FixSetting) => toChanges(getSettingCommands(setting, current))[name];
+  function isFormOfFix(setting: FixSetting): boolean {
+    const offered = getOffered(setting);
+    const isNumeric = typeof offered === 'number' && typeof wanted === 'number' && typeof from === 'number';
+    const movesAlike = isNumeric ? (offered - from) * (wanted - from) > 0 : offered === wanted;
+    return movesAlike && setting.option.fixIds?.includes(id) === true;
+  }
+  return least(settings.filter(isFormOfFix), (setting) => Math.abs(Number(getOffered(setting)) - Number(wanted)) || 0);
 }

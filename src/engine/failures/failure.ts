@@ -37,7 +37,7 @@ export type Detection<C extends CatalogueTypes = CatalogueTypes> = {
   /** Whole sentences with the run's numbers, and with the settings behind the harm. They may have time links. */
   readonly cause: string;
   /** The mechanism for a newcomer, in two or three sentences. It leaves the size of the harm and the fixes to others. */
-  readonly explanation?: string;
+  readonly explanation: string;
   /** The fault that `cause` blames. If the harm is as great without it, the detection is discarded. */
   readonly fault?: Fault<C['world']> | undefined;
   /** The page that fits this run, if the entry has several causes and its usual page is about another. */

@@ -1,3 +1,4 @@
+import { group } from 'd3-array';
 import { formatMoment } from '#common/format/clock.ts';
 import { formatMs } from '#common/format/duration.ts';
 import { capitalize, formatList, uncapitalize } from '#common/utils/text.ts';
@@ -254,7 +255,7 @@ export function findEvents(replays: Replays, actions: readonly Action[]): readon
 }
 
 function countRepeats(phrases: readonly string[]): readonly string[] {
-  return [...Map.groupBy(phrases, (phrase) => phrase)].map(([phrase, { length }]) =>
+  return [...group(phrases, (phrase) => phrase)].map(([phrase, { length }]) =>
     length === 1 ? phrase : `${phrase} ${length === 2 ? 'twice' : `${length} times`}`,
   );
 }

@@ -3,6 +3,7 @@ import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { isClearlySmaller } from '../forks/comparison.ts';
 import type { Action } from './actions.ts';
 import { type FixEffect, helps, isAimedAt, judgeFix } from './effects.ts';
+import { respondsToCapacity } from './harms.ts';
 import type { Replay, Replays } from './replays.ts';
 
 /** A fix that the run has. `replay` is the run without it. */
@@ -22,11 +23,13 @@ const REPLAYS_PER_ATTEMPT = 3;
 /** The fixes of the run that say most about a harm, the most telling first. */
 export function listAttempts(replays: Replays, outcome: Outcome, causes: readonly Action[]): readonly Attempt[] {
   const { amount, peakMicros } = replays.measure(outcome, replays.actual);
-  const isAimed = ({ option }: Action) => option === undefined || isAimedAt(replays, option, outcome);
+  // More instances change other harms only by chance.
+  const getAims = ({ option, slider }: Action) => option ?? (slider && !respondsToCapacity(outcome) ? {} : undefined);
+  const isAimed = (action: Action) => getAims(action) === undefined || isAimedAt(replays, getAims(action), outcome);
   function judge(action: Action): readonly Attempt[] {
     const replay = replays.without([action]);
     if (replay === undefined) return [];
-    const effect = judgeFix(replays, outcome, { fixed: replays.actual, unfixed: replay, aims: action.option });
+    const effect = judgeFix(replays, outcome, { fixed: replays.actual, unfixed: replay, aims: getAims(action) });
     const isSetting = (action.row ?? action.slider) !== undefined;
     const changesNothing = effect.verdict === 'unclear' && replays.measure(outcome, replay).amount === amount;
     const isLate = isSetting && isAimed(action) && changesNothing && action.atMicros > peakMicros;

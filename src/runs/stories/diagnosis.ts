@@ -1,3 +1,4 @@
+import { group } from 'd3-array';
 import { formatMoment } from '#common/format/clock.ts';
 import { capitalize } from '#common/utils/text.ts';
 import type { Diagnosis, Fix } from '#engine/narration/fix.ts';
@@ -36,7 +37,7 @@ export function diagnoseStory(request: StoryRequest): LeadingDiagnosis | undefin
   const first = examine(request.outcomeId);
   if (first === undefined) return undefined;
   const others = first.findings.otherHarms.flatMap(({ outcome }) => examine(outcome.id)?.diagnosis ?? []);
-  const byFailure = Map.groupBy([first.diagnosis, ...others], ({ failure }) => failure!.id);
+  const byFailure = group([first.diagnosis, ...others], ({ failure }) => failure!.id);
   return {
     harm: first.harm,
     failures: [...byFailure.values()].map(([diagnosis]) => diagnosis!).slice(0, 1 + MAX_OTHER_FAILURES),
@@ -75,7 +76,7 @@ function toDiagnosis(replays: Replays, outcome: Outcome, failure: FailureFinding
       `${capitalize(tellHarm(replays, outcome, replays.measure(outcome, replays.actual).amount))}.`,
     ),
     cause: applyTerms(world, match.cause),
-    explanation: match.explanation && applyTerms(world, match.explanation),
+    explanation: applyTerms(world, match.explanation),
     advice: advice && applyTerms(world, advice.replaceAll('`', '')),
     fixes: fixes.slice(0, MAX_SHOWN_FIXES),
     foldedFixes: fixes.slice(MAX_SHOWN_FIXES),

@@ -81,9 +81,7 @@ function tryStandardFixes(replays: Replays, outcome: Outcome, suspect: Suspect):
     const replay = replays.withFix(fix.changes);
     if (replay === undefined) untried.push(fix);
     else {
-      // A fix without a control is expected to do what a control for it would.
-      const isForm = ({ fixIds }: { readonly fixIds?: readonly string[] }) => fixIds?.includes(fix.id);
-      const option = fix.setting?.option ?? playground.fixes.flatMap(({ options }) => options).find(isForm);
+      const option = fix.setting?.option;
       const aims = { ...option, improves: [outcome.id, ...(option?.improves ?? [])] };
       cures.push({ ...judgeFix(replays, outcome, { fixed: replay, unfixed: replays.actual, aims }), fix, replay });
     }

@@ -20,6 +20,8 @@ export const isDowntime = (outcome: Outcome): boolean => isHarm(outcome) && outc
 export const isHarm = (outcome: Outcome): boolean =>
   outcome.describe !== undefined && outcome.kind !== 'done' && (isFelt(outcome) || outcome.unit === 'ms');
 
+export const respondsToCapacity = (outcome: Outcome): boolean => isLevel(outcome) || outcome.isOverload === true;
+
 /** Failed work or a wrong result. */
 export const isGrave = ({ kind }: Outcome): boolean => WEIGHTS[kind] >= WEIGHTS.failed;
 

@@ -35,7 +35,10 @@ export function describeHelp(replays: Replays, findings: Findings): string | und
   return describeWithoutCure(replays, findings);
 }
 
-const getFixText = ({ run }: Replays, id: string): FixText | undefined => getExplanations(run.world.id).fixTexts[id];
+function getFixText({ run }: Replays, id: string): FixText {
+  const { fixTexts, procedures } = getExplanations(run.world.id);
+  return fixTexts[id] ?? procedures[id]!;
+}
 
 /** "Wait longer before each retry (“backoff”), so that jobs still have tries left." */
 const introduce = ({ name, phrase = name, term, soThat }: FixText): string =>
@@ -43,20 +46,22 @@ const introduce = ({ name, phrase = name, term, soThat }: FixText): string =>
 
 /** As it stands after "with": "health checks". */
 export function nameCure(replays: Replays, { fix }: Cure): string {
-  return getFixText(replays, fix.id)!.term ?? 'the fix';
+  return getFixText(replays, fix.id).term ?? 'the fix';
 }
 
 /** A control's name if it has one, because a reader will look for that. */
 export const labelCure = (replays: Replays, { fix }: Cure): string =>
-  fix.setting ? nameSetting(fix.setting) : `“${getFixText(replays, fix.id)!.name}”`;
+  fix.setting ? nameSetting(fix.setting) : `“${getFixText(replays, fix.id).name}”`;
 
 /** The catalogue's fix that an action is a form of. If it could be several, the failure decides. */
-function findAppliedText(replays: Replays, { option, replaced }: Action, failure: Suspect | undefined) {
+function findAppliedText(replays: Replays, { row, option, replaced }: Action, failure: Suspect | undefined) {
   const ids = option?.fixIds ?? [];
+  const others = row?.options.filter((other) => other !== option && !other.isUnlisted) ?? [];
+  const ownId = ids.find((id) => !others.some(({ fixIds }) => fixIds?.includes(id)));
   const addedIds = ids.filter((id) => !replaced?.fixIds?.includes(id));
-  const standard = failure?.match.fixes?.find((fix) => fix && (addedIds.length > 0 ? addedIds : ids).includes(fix.id));
-  const id = standard ? standard.id : addedIds.length === 1 && addedIds[0];
-  return id ? getFixText(replays, id) : undefined;
+  const standardIds = failure?.match.fixes?.flatMap((fix) => (fix ? fix.id : [])) ?? [];
+  const id = ownId ?? standardIds.find((standard) => (addedIds.length > 0 ? addedIds : ids).includes(standard));
+  return id === undefined ? undefined : getFixText(replays, id);
 }
 
 function introduceApplied(replays: Replays, fixes: readonly Action[], failure: Suspect | undefined): string {
@@ -83,7 +88,7 @@ function describeAttempt(replays: Replays, { outcome, failure }: HarmFindings, a
 }
 
 function describeCure(replays: Replays, cure: Cure): string {
-  const text = getFixText(replays, cure.fix.id)!;
+  const text = getFixText(replays, cure.fix.id);
   const knownCost = `The cost: ${uncapitalize(getFirstSentence(text.price).replaceAll('`', ''))}`;
   return joinSentences(introduce(text), describeResult(replays, cure), describeCost(replays, cure.cost) ?? knownCost)!;
 }
@@ -121,7 +126,7 @@ function describeCost(replays: Replays, cost: Difference | undefined): string | 
 function describeIdempotency(replays: Replays, first: Cure, cures: readonly Cure[]): string | undefined {
   const complete = cures.find(({ fix, verdict }) => isIdempotency(fix.id) && verdict === 'prevented');
   if (complete === undefined || first.verdict === 'prevented') return undefined;
-  return `To prevent them all: ${uncapitalize(introduce(getFixText(replays, complete.fix.id)!))}`;
+  return `To prevent them all: ${uncapitalize(introduce(getFixText(replays, complete.fix.id)))}`;
 }
 
 /** No standard fix has helped in a replay. */
@@ -129,14 +134,14 @@ function describeWithoutCure(replays: Replays, { outcome, failure }: HarmFinding
   if (failure === undefined) return undefined;
   const { untried, cures, match } = failure;
   if (untried[0])
-    return `${introduce(getFixText(replays, untried[0].id)!)} This run is too long for us to measure that.`;
+    return `${introduce(getFixText(replays, untried[0].id))} This run is too long for us to measure that.`;
   const falseCure = cures.find(({ verdict }) => verdict === 'moved' || verdict === 'postponed');
   const advice = match.advice && plainText(match.advice).replaceAll('`', '');
   return advice ?? (falseCure && describeFalseCure(replays, outcome, falseCure));
 }
 
 function describeFalseCure(replays: Replays, outcome: Outcome, { fix, evidence }: Cure): string {
-  const { name, phrase = name } = getFixText(replays, fix.id)!;
+  const { name, phrase = name } = getFixText(replays, fix.id);
   const { movedTo } = evidence;
   const result = movedTo
     ? `then ${tellHarm(replays, movedTo.outcome, movedTo.amount)} instead`

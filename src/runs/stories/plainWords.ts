@@ -26,7 +26,7 @@ type WorldWords = {
 };
 
 const LOST = { title: 'Lost jobs', event: '{} {were} lost' };
-const DONE_TWICE = { title: 'Jobs done twice', event: '{} {were} done twice' };
+const DONE_TWICE = { title: 'Jobs done twice', event: '{} {were} done twice', none: 'no job took effect twice' };
 const GIVEN_UP = { title: 'Jobs given up', event: 'workers gave up on {}', none: 'no job was given up' };
 const BACKLOG = { title: 'Unfinished jobs', event: 'up to {} {were} waiting', none: 'no work piled up' };
 const WAIT = { title: 'Longest wait', event: 'the longest wait reached {}', none: 'waits stayed short' };
@@ -159,7 +159,12 @@ const WORDS: ByWorld<WorldWords> = {
       lag: { ...BACKLOG, title: 'Records waiting', noun: 'record', harmIds: ['lag', 'longestWaitMs'] },
       deadLetters: { title: 'Records set aside', event: '{} {were} set aside', noun: 'record' },
       lost: { ...LOST, title: 'Lost records', noun: 'record' },
-      duplicates: { title: 'Records processed twice', event: '{} {were} processed twice', noun: 'record' },
+      duplicates: {
+        title: 'Records processed twice',
+        event: '{} {were} processed twice',
+        none: 'no record took effect twice',
+        noun: 'record',
+      },
     },
     setups: {
       'sandbox-stream': {

@@ -5,7 +5,7 @@ import { WEIGHTS } from '../playback/scoreboard.ts';
 import type { Action } from './actions.ts';
 import { findCause } from './causes.ts';
 import { isAimedAt, judgeFix } from './effects.ts';
-import { getSeverity, isGrave, isHarm, isLevel, isTrouble, type MeasuredHarm } from './harms.ts';
+import { getSeverity, isGrave, isHarm, isLevel, isTrouble, type MeasuredHarm, respondsToCapacity } from './harms.ts';
 import type { Replay, Replays } from './replays.ts';
 
 /** A harm that only `replay` has, which is the run without these fixes. */
@@ -73,9 +73,9 @@ function getInterest({ actions, run }: Replays, outcome: Outcome): number {
 }
 
 function findPrevention(replays: Replays, outcome: Outcome): Prevention | undefined {
-  const respondsToCapacity = isLevel(outcome) || outcome.isOverload;
   const aimed = replays.actions.filter(
-    ({ kind, option }) => kind === 'fix' && (option ? isAimedAt(replays, option, outcome) : respondsToCapacity),
+    ({ kind, option }) =>
+      kind === 'fix' && (option ? isAimedAt(replays, option, outcome) : respondsToCapacity(outcome)),
   );
   function tryWithout(fixes: readonly Action[]): Prevention | undefined {
     const replay = replays.without(fixes);

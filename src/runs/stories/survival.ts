@@ -42,11 +42,12 @@ function findReason(replays: Replays, findings: SurvivalFindings, fault: Action)
 
   if (losesMessages && !hasEntry('messageDropped'))
     return { text: verb === 'cut' ? 'No message needed that link.' : 'No message happened to get lost.' };
-  if (findings.isSlowed) return losesMessages || delaysMessages ? explainSlowdown(replays) : undefined;
+  if (findings.isSlowed) return explainSlowdown(replays, verb, losesMessages || delaysMessages);
   if (fault.row)
     return { text: `“${fault.row.label}” is there for ${fault.row.against}, and this run didn’t depend on it.` };
   if (POOLED_KINDS.includes(hitKind ?? '') || CAPACITY_SLIDERS.includes(fault.slider?.id ?? ''))
     return explainCapacity(replays, findings, fault);
+  if (fault.slider?.id === 'timeout') return { text: 'Every answer still came in time.' };
   if (parameter === 'failureProbability')
     return {
       text: hasEntry('workFailed')
@@ -62,11 +63,12 @@ function findReason(replays: Replays, findings: SurvivalFindings, fault: Action)
   return hitKind ? { text: 'Little work had to wait for it, so the rest of the system could go on.' } : undefined;
 }
 
-function explainSlowdown(replays: Replays): Reason | undefined {
-  if (getProcesses(replays.read(replays.actual.last).view, 'client').length === 0) return undefined;
-  return {
-    text: 'A client waits for each answer before it sends its next request. Answers took longer, so it sent fewer.',
-  };
+function explainSlowdown(replays: Replays, verb: string, hitsMessages: boolean): Reason {
+  const hasClients = getProcesses(replays.read(replays.actual.last).view, 'client').length > 0;
+  if (hasClients && hitsMessages)
+    return { text: 'A client sends its next request only after an answer. Answers took longer, so it sent fewer.' };
+  if (verb === 'crash' || verb === 'pause') return { text: 'Nothing else could take over all of its work.' };
+  return { text: 'The system didn’t have enough spare capacity to make up for that.' };
 }
 
 function explainCapacity(replays: Replays, { harmAhead }: SurvivalFindings, fault: Action): Reason | undefined {

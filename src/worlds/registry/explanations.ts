@@ -21,6 +21,8 @@ type WorldExplanations = {
   /** The named failures. Among those that fit a run, the earlier one is tried first. */
   readonly failures: readonly Failure[];
   readonly fixTexts: FixTexts;
+  /** The fixes that no detector replays. A playground may have a control for one. */
+  readonly procedures: FixTexts;
   /** A noun phrase with a time link, for a change of a setting that stands for an event in an imported log. */
   describeScriptedChange?(change: KernelEntry<'parameterChanged'>, run: RunHistory): string | undefined;
   /** Describes how the two sides of a comparison decide differently. */

@@ -155,7 +155,7 @@ function examine({ known, whole, harm, focus, summary }: DiagnosisQuery) {
     isOnlyPresent,
     harm: applyTerms(world, summary),
     cause: applyTerms(world, sentences.join(' ')),
-    explanation: isOnlyPresent ? undefined : match?.explanation && applyTerms(world, match.explanation),
+    explanation: match && !isOnlyPresent ? applyTerms(world, match.explanation) : undefined,
     // Advice is plain text, but may quote a procedure, in which backticks mark code.
     advice: advice && applyTerms(world, advice.replaceAll('`', '')),
     fixes: shown.map((fix) => toFix(fix, baseline, onsetMs)),

@@ -2,6 +2,7 @@ import { captionRules } from './captions/index.ts';
 import { fixTexts } from './failures/fixTexts.ts';
 import { failures } from './failures/index.ts';
 import { describeScriptedChange } from './failures/logEvidence.ts';
+import { procedures } from './failures/procedures.ts';
 import { reasons } from './why/index.ts';
 
-export const explanations = { captionRules, failures, fixTexts, reasons, describeScriptedChange };
+export const explanations = { captionRules, failures, fixTexts, procedures, reasons, describeScriptedChange };

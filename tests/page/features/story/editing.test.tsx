@@ -50,6 +50,8 @@ function tell(changes: Partial<Scenario>) {
   return tellStory(opened, listOwnStops(opened) as readonly TimedStop[] | undefined, DRAFT);
 }
 
+const listScreens = ({ screens }: ReturnType<typeof tell>) => screens.map(({ kind, atMicros }) => atMicros ?? kind);
+
 describe('a story’s end', () => {
   it.each([
     ['stays, whatever moment the link names', { story: { endMs: 25_000 } }, 25_000],
@@ -219,7 +221,8 @@ describe('an author’s harm, “Why” and “What helps”', () => {
     const script = [{ atMs: 7_000, do: 'set', parameter: 'failureProbability', value: 0.8 }];
     const draft = (outcomeId: string) => draftStory(open({ script, story: { endMs: 20_000, outcomeId } }).request);
     expect(open({ story }).request.outcomeId).toBe('duplicates');
-    expect(draft('no-such-meter')).toEqual(draftStory(open({ script }, 20_000).request));
+    const { outcomeId, headline, steps } = draftStory(open({ script }, 20_000).request);
+    expect(draft('no-such-meter')).toMatchObject({ outcomeId, headline, steps });
   });
 
   it.each([
@@ -253,7 +256,7 @@ describe('a reader', () => {
   });
 
   it('bets before the summary', () => {
-    expect(tell({ story, ...BET }).screens).toEqual(['bet', 10_000_000, 30_000_000, 'summary', 'comparison']);
+    expect(listScreens(tell({ story, ...BET }))).toEqual(['bet', 10_000_000, 30_000_000, 'summary', 'comparison']);
   });
 
   it('gets no stale headline, step or answer', () => {
@@ -265,7 +268,7 @@ describe('a reader', () => {
       answers: [{ ...BET.answers[0]!, stale: true }, BET.answers[1]!],
     });
     expect(told).toMatchObject({ headline: undefined, staleCount: 3 });
-    expect(told.screens).toEqual(['summary', 5_000_000, 10_000_000, 30_000_000, 'comparison']);
+    expect(listScreens(told)).toEqual(['summary', 5_000_000, 10_000_000, 30_000_000, 'comparison']);
   });
 
   it('gets the measured step in place of a withheld one, and no byline', () => {

@@ -40,7 +40,7 @@ describe.each(STORIES)('a story of 1.12.0 with $name', ({ typed, link, stored })
       expect(told).toMatchObject({ headline: typed.headline, staleCount: 0, hasByline: true });
       expect(told.steps.flatMap(({ kind, text }) => (kind === 'author' ? text : []))).toEqual(typed.steps);
       expect(told.steps.some(({ kind }) => kind === 'measured')).toBe(true);
-      expect(told.screens[0]).toBe(typed.bet ? 'bet' : 'summary');
+      expect(told.screens[0]!.kind).toBe(typed.bet ? 'bet' : 'summary');
 
       const edits = toEdits(opened, stops && refreshDraftedSteps(stops, toDraftedStops(draft)));
       const { title, question, answers, story, stops: saved = [] } = applyEdits(opened, { stops, unmet: [] }, edits);

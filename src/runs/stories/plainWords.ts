@@ -89,7 +89,12 @@ const WORDS: ByWorld<WorldWords> = {
         noun: 'outdated write',
       },
       jobsDoneTwice: DONE_TWICE,
-      leaderlessMs: DOWNTIME,
+      // The meter also counts a leader that is cut off.
+      leaderlessMs: {
+        ...DOWNTIME,
+        title: 'Time without a working leader',
+        event: 'there was no working leader for {}',
+      },
     },
     setups: {
       'sandbox-leader': {

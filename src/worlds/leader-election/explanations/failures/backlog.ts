@@ -1,15 +1,22 @@
-import { formatMs } from '#common/format/duration.ts';
+import { formatExactMs, formatMs } from '#common/format/duration.ts';
 import { formatCounted } from '#common/format/format.ts';
-import { capacityFor } from '#engine/failures/formulas.ts';
+import { capacityFor, HEADROOM } from '#engine/failures/formulas.ts';
 import { createAddress } from '#engine/simulation/kernel/addresses.ts';
 import { BROKER, RESULT_STORE } from '../../../common/model/addresses.ts';
 import { STORAGE } from '../../model/protocol/addresses.ts';
+import { getJobsInProgress } from '../harms.ts';
 import { getLeadershipStarts } from '../why/leadershipHistory.ts';
-import { at, findCut, findStop, pickFault } from './conditions.ts';
+import { findCut, findStop, type PeriodMs, pickFault } from './conditions.ts';
 import { STEP_DOWN_WITHOUT_DATA } from './procedures.ts';
-import type { LeaderElectionFailure } from './types.ts';
+import type { LeaderElectionEvidence, LeaderElectionFailure } from './types.ts';
 
 /* Failures in which jobs pile up although there is a leader. */
+
+/** The end of the run, with the time before it in which a job can't have been finished yet. */
+function getLastRound(run: LeaderElectionEvidence): PeriodMs {
+  const { assignIntervalMs, prepareMs, processingMs, linkMs } = run.getParametersAt(run.endMs);
+  return { fromMs: run.endMs - assignIntervalMs - prepareMs - processingMs - 5 * linkMs, toMs: run.endMs };
+}
 
 export const workersDown: LeaderElectionFailure = {
   id: 'workers-down',
@@ -23,7 +30,7 @@ export const workersDown: LeaderElectionFailure = {
         explanation: 'The leader only hands jobs out, and there was no worker to do them. So they piled up.',
         advice: 'Start workers.',
       };
-    const now = at(run.endMs);
+    const now = getLastRound(run);
     const faults = Array.from({ length: workers }, (_, index) => createAddress('worker', index + 1)).map(
       (worker) =>
         findStop(run, worker, now) ?? findCut(run, STORAGE, worker, now) ?? findCut(run, worker, RESULT_STORE, now),
@@ -36,7 +43,7 @@ export const workersDown: LeaderElectionFailure = {
           'The leader hands jobs to each worker in turn, without checking that they get done. One worker couldn’t finish any, so its jobs piled up.',
         fault,
         advice:
-          'Bring the worker back. An election watches only the leader, so workers need their own failure detection: let an assignment expire, and make jobs idempotent.',
+          'Watch the workers too, and give a silent worker’s jobs to another. A job may then run twice, so make that harmless (“idempotency”).',
       }
     );
   },
@@ -44,25 +51,25 @@ export const workersDown: LeaderElectionFailure = {
 
 export const leaderCannotWork: LeaderElectionFailure = {
   id: 'leader-cannot-work',
-  harms: ['openJobs'],
+  harms: ['openJobs', 'leaderlessMs'],
   isGeneral: true,
-  detect(run) {
+  detect(run, harmId) {
     const leader = getLeadershipStarts(run).at(-1)?.address;
     if (leader === undefined) return undefined;
-    const now = at(run.endMs);
+    const now = getLastRound(run);
     const cuts = [findCut(run, leader, STORAGE, now), findCut(run, BROKER, leader, now)];
-    const fault = pickFault(run, [
-      ...cuts,
-      ...[BROKER, STORAGE, RESULT_STORE].map((store) => findStop(run, store, now)),
-    ]);
+    const stops = [BROKER, STORAGE, RESULT_STORE].map((store) => findStop(run, store, now));
+    const fault = pickFault(run, harmId === 'openJobs' ? [...cuts, ...stops] : cuts);
     return (
       fault && {
         cause: `${run.capitalisedName(leader)} leads, but after ${fault.text}, it couldn’t get jobs done. The election doesn’t check whether the leader reaches its data.`,
-        explanation: `${cuts.includes(fault) ? 'The leader was cut off from data that it needs, but no election checks for that' : 'Every job depends on a service that had stopped, and no leader can work around that'}. So jobs piled up unfinished.`,
+        explanation: `${cuts.includes(fault) ? 'The leader was cut off from data that it needs, but no election checks for that' : 'Every job depends on a service that had stopped, and no leader can work around that'}. So ${harmId === 'openJobs' ? 'jobs piled up unfinished' : 'it kept the lead, and nobody handed out jobs'}.`,
         fault,
+        // The playground counts this as downtime, but it doesn't explain any time in which nobody leads.
+        expectedDelayMs: 0,
         advice: cuts.includes(fault)
-          ? `Repair the network. ${STEP_DOWN_WITHOUT_DATA} Alert on progress, not only on leadership.`
-          : 'Another leader would not help, because all of them need the same data. Repair that service, and replicate it.',
+          ? `Repair the network. ${STEP_DOWN_WITHOUT_DATA}`
+          : 'Another leader wouldn’t help, because they all need that service. Keep it running on several machines (“replication”).',
       }
     );
   },
@@ -81,6 +88,27 @@ export const backlog: LeaderElectionFailure = {
       cause: `A job takes ${formatMs(processingMs + 2 * linkMs)} until its result is saved, so the arriving jobs need ${formatCounted(Math.ceil(load), 'worker')}. There ${workers === 1 ? 'is' : 'are'} only ${workers}.`,
       explanation: `Jobs arrived faster than ${formatCounted(workers, 'worker')} could finish them. The leader only hands jobs out, so the extra ones piled up.`,
       fixes: [{ id: 'more-workers', changes: { workers: capacityFor(load) } }],
+    };
+  },
+};
+
+export const slowNetwork: LeaderElectionFailure = {
+  id: 'slow-network',
+  harms: ['openJobs'],
+  isGeneral: true,
+  detect(run) {
+    const parameters = run.getParametersAt(run.endMs);
+    const [before, now] = [
+      getJobsInProgress({ ...parameters, linkMs: run.parameters.linkMs }),
+      getJobsInProgress(parameters),
+    ];
+    const openJobs = run.metric('openJobs');
+    if (now <= before || HEADROOM * (now - before) < openJobs - before) return undefined;
+    const delay = formatExactMs(parameters.linkMs);
+    return {
+      cause: `The network delay rose to ${delay}, so about ${formatCounted(Math.round(now), 'job')} are on their way at any time.`,
+      explanation: `A job needs several messages to reach its result, and each of them took ${delay}. So every job stayed unfinished for longer, while new ones kept arriving.`,
+      advice: 'Find out what slows the network down, or move the machines closer together.',
     };
   },
 };

@@ -1,9 +1,11 @@
 import { formatExactMs, formatMs } from '#common/format/duration.ts';
 import { sumBy } from '#common/utils/math.ts';
+import { blocks } from '#engine/failures/faults.ts';
 import { roundDown, roundUp, SECOND_MS } from '#engine/failures/formulas.ts';
+import { getEntryMs } from '#engine/narration/runEvents.ts';
 import { timeLink } from '#engine/narration/wording.ts';
 import type { Params } from '../../model/parameters.ts';
-import { hasLockService } from '../../model/protocol/addresses.ts';
+import { hasLockService, LOCK_SERVICE, STORAGE } from '../../model/protocol/addresses.ts';
 import { getMaxSilenceMs } from '../../model/protocol/detector.ts';
 import { getLeaseTiming, getMaxRetryMs, getRoundTripMs } from '../../model/protocol/timing.ts';
 import { at, findLockServiceFault, findOutage, findStop, getCandidates, pickIncident } from './conditions.ts';
@@ -12,7 +14,12 @@ import { GAP_HARMS, type Gap, getGaps, getTotalMs } from './gaps.ts';
 import { describeDetector, HEARTBEATS_PER_TIMEOUT, USUAL_PHI_THRESHOLD } from './heartbeats.ts';
 import { getLeaseNoun } from './leases.ts';
 import { FENCING } from './standardFixes.ts';
-import type { LeaderElectionEvidence as Evidence, LeaderElectionFailure, LeaderElectionFix } from './types.ts';
+import type {
+  LeaderElectionEvidence as Evidence,
+  LeaderElectionDetection,
+  LeaderElectionFailure,
+  LeaderElectionFix,
+} from './types.ts';
 
 /* What it costs to replace a leader that is really gone. */
 
@@ -52,6 +59,9 @@ export function describeWait(parameters: Params): string {
   return `The lock service waits for ${grace}the session timeout of ${formatExactMs(sessionTimeoutMs)}${delay}.`;
 }
 
+const NORMAL_WAIT =
+  'This wait is normal. It makes two leaders rare, and fencing limits the damage: storage refuses an old leader’s writes.';
+
 export const FIND_PAUSES =
   'Find out why the leader freezes: look for garbage collection, CPU throttling and blocked threads.';
 
@@ -64,7 +74,7 @@ function adviseOnPauses(failovers: ReturnType<typeof getFailovers>): string | un
   const { strategy } = deposed.parameters;
   const lease = strategy === 'lease' ? 'lease' : 'session timeout';
   const timer = hasLockService(strategy) ? lease : 'failure timeout';
-  return `${FIND_PAUSES} With a longer ${timer}, it could keep the lead, but work would still wait for it, and every crash would cost more.`;
+  return `${FIND_PAUSES} With a longer ${timer}, it could keep the lead, but work would still wait for it.`;
 }
 
 const isPolling = ({ strategy }: Params): boolean => strategy === 'lease' || strategy === 'lockDelay';
@@ -110,6 +120,31 @@ function shortenTimers(parameters: Params, isReleased: boolean): LeaderElectionF
 }
 
 const isShutdown = ({ began }: Gap): boolean => began?.kind === 'leadershipEnded' && began.data.because === 'released';
+
+/**
+ * A cut-off leader that doesn't step down leaves no gap, but can't work either. That lasts until its lease has expired,
+ * and a standby has taken over.
+ */
+function detectCutOffLeader(run: Evidence): LeaderElectionDetection | undefined {
+  if (!hasLockService(run.parameters.strategy)) return undefined;
+  const fault = run.findFaults('partition').find((partition) => {
+    const { fromMs } = partition;
+    const leader = run.last('leadershipBegan', (entry) => getEntryMs(entry) <= fromMs)?.address;
+    const isCutOff = leader !== undefined && [LOCK_SERVICE, STORAGE].every((to) => blocks(partition, leader, to));
+    return isCutOff && findOutage(run, fromMs) === undefined;
+  });
+  if (fault === undefined) return undefined;
+  const parameters = run.getParametersAt(fault.fromMs);
+  return {
+    cause: `After ${fault.text}, the leader could reach neither the lock service nor storage. ${describeWait(parameters)}`,
+    explanation:
+      'A cut-off leader can’t hand out jobs, but the other coordinators can’t tell it from a slow one. So they have to wait until its turn has run out, and no job is handed out meanwhile.',
+    fault,
+    fixes: [shortenTimers(parameters, false)],
+    advice: NORMAL_WAIT,
+    expectedDelayMs: getFailoverMs(parameters),
+  };
+}
 
 /** The gaps that began with the loss of the leader alone, while a standby was there to take over. */
 function getFailovers(run: Evidence) {
@@ -184,14 +219,14 @@ export const failoverTime: LeaderElectionFailure = {
   isFailover: true,
   harms: GAP_HARMS,
   isGeneral: true,
-  detect(run) {
+  detect(run, harmId) {
     const failovers = getFailovers(run);
     const longestMs = Math.max(...failovers.map(({ durationMs }) => durationMs));
     const failover = pickIncident(
       run,
       failovers.filter(({ durationMs }) => 2 * durationMs >= longestMs),
     );
-    if (failover === undefined) return undefined;
+    if (failover === undefined) return harmId === 'leaderlessMs' ? detectCutOffLeader(run) : undefined;
     const { fault, parameters, isReleased, hasLease, began, ended, durationMs } = failover;
     const sentences = [
       `After ${fault.text}, ${ended ? 'nobody led' : 'nobody has led'} for ${formatMs(durationMs)}.`,
@@ -202,8 +237,8 @@ export const failoverTime: LeaderElectionFailure = {
       ended?.address === began.address && `In the end, no standby took over, and ${run.name(began.address)} led again.`,
     ];
     const advice = hasLease
-      ? 'This gap is normal: a standby can’t tell a crashed leader from a slow one, so it waits. The wait makes two leaders rare, and fencing limits the damage that they do.'
-      : 'This gap is normal: a standby can’t tell a crashed leader from a slow one, so it waits. A shorter wait brings more false alarms, and without a lock service each of them means two leaders.';
+      ? NORMAL_WAIT
+      : 'This wait is normal. A shorter one brings more false alarms, and without a lock service each of them means two leaders.';
     const pauseAdvice = adviseOnPauses(failovers);
     return {
       cause: sentences.filter(Boolean).join(' '),
@@ -212,7 +247,7 @@ export const failoverTime: LeaderElectionFailure = {
       fixes: [shortenTimers(parameters, isReleased)],
       advice: isReleased
         ? 'This gap is normal: even after a release, a standby has to find out and ask for the lead.'
-        : [advice, pauseAdvice].filter(Boolean).join(' '),
+        : (pauseAdvice ?? advice),
       adviceWithFixes: pauseAdvice,
       expectedDelayMs: sumBy(failovers, (gap) =>
         Math.min(gap.durationMs, getFailoverMs(gap.parameters, gap.isReleased)),

@@ -116,7 +116,7 @@ export const fixTexts = {
   'more-workers': {
     name: 'Add workers',
     phrase: 'Add more workers',
-    price: 'You pay for them, and the album gets more concurrent writes.',
+    price: 'You pay for the extra workers. The album also gets more concurrent writes.',
   },
   idempotent: {
     name: 'Make the job idempotent',

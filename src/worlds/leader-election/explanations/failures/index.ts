@@ -1,4 +1,4 @@
-import { backlog, leaderCannotWork, workersDown } from './backlog.ts';
+import { backlog, leaderCannotWork, slowNetwork, workersDown } from './backlog.ts';
 import { failoverTime, herdEffect, leaseNotReleased } from './failover.ts';
 import { answerTimeoutTooShort, falseFailover, splitBrain } from './heartbeats.ts';
 import { withIdentityCaveat } from './identityCaveat.ts';
@@ -33,4 +33,5 @@ export const failures: readonly LeaderElectionFailure[] = [
   workersDown,
   leaderCannotWork,
   backlog,
+  slowNetwork,
 ].map(withIdentityCaveat);

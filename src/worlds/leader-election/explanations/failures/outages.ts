@@ -69,7 +69,7 @@ export const allCoordinatorsDown: LeaderElectionFailure = {
           'Only a running coordinator can take over as the leader, and none was left. So nobody handed out jobs.',
         fault,
         advice:
-          'No election helps without a candidate. Restart failed coordinators automatically, spread them over zones, and deploy them one at a time.',
+          'Restart failed coordinators automatically. Run them in different places and update them one at a time, so that they don’t all stop together.',
         expectedDelayMs: getTotalMs(parts),
       }
     );
@@ -88,13 +88,13 @@ export const lockServiceUnreachable: LeaderElectionFailure = {
     const who =
       run.parameters.coordinators === 1 ? 'the only coordinator got no answer' : 'no running coordinator got an answer';
     const service = isDown ? 'the lock service' : 'the network';
-    const repair = fault.hasEnded ? `Find out why ${service} failed.` : `Repair ${service}.`;
+    const repair = fault.hasEnded ? `find out why ${service} failed` : `repair ${service}`;
     return {
       cause: `After ${fault.text}, ${who} from the lock service, so nobody could hold a ${getLeaseNoun(run.parameters)}.`,
       explanation:
         'Only the lock service can make a coordinator the leader, and only for a short turn. No coordinator got an answer from it, so nobody could lead or hand out jobs.',
       fault,
-      advice: `Stopping is the safe outcome. ${repair} ${isDown ? REPLICATE_LOCK_SERVICE : ADD_SECOND_ROUTE}`,
+      advice: `Having no leader is safer than having two, so ${repair}. ${isDown ? REPLICATE_LOCK_SERVICE : ADD_SECOND_ROUTE}`,
       expectedDelayMs: getTotalMs(parts),
     };
   },

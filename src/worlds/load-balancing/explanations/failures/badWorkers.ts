@@ -1,13 +1,13 @@
 import { formatExactMs } from '#common/format/duration.ts';
 import { formatCounted, formatNumber } from '#common/format/format.ts';
 import { capitalize } from '#common/utils/text.ts';
-import { formatProcedure } from '#engine/failures/advice.ts';
+import { blocks } from '#engine/failures/faults.ts';
 import { HEADROOM, SECOND_MS } from '#engine/failures/formulas.ts';
 import { getEntryMs } from '#engine/narration/runEvents.ts';
 import { formatProcesses, timeLink } from '#engine/narration/wording.ts';
 import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { Params } from '../../model/parameters.ts';
-import { getCopyId, getPolicy, getWorkerNumber } from '../../model/protocol/index.ts';
+import { CLIENTS, DISPATCHER, getCopyId, getPolicy, getWorkerNumber } from '../../model/protocol/index.ts';
 import { KEEPALIVE_TIMEOUT_MS } from '../../model/protocol/keepalive.actions.ts';
 import { prefersIdleWorkers } from '../../model/protocol/policies/index.ts';
 import type { Entry } from '../../model/types.ts';
@@ -28,7 +28,7 @@ import {
 } from './fixes.ts';
 import { findPeak, getLongestRequestMs, getLongestWorkMs, getPeakLoad, getUtilisation } from './load.ts';
 import { findTotalOutage, findWorkerFaults, isDuring, isWorker } from './outages.ts';
-import { procedures, ROLL_BACK_ADVICE } from './procedures.ts';
+import { ROLL_BACK_ADVICE } from './procedures.ts';
 import {
   CONGESTION_HARMS,
   type DistributionDetection,
@@ -39,7 +39,7 @@ import {
 } from './types.ts';
 
 /*
- * A worker is silent, broken or slow, and still gets jobs. Each of the three failures has the same parts, in this order:
+ * A worker is silent, broken or slow, and still gets jobs. Each failure has the same parts, in this order:
  * what is found in the run, the fixes, the wording, and the catalogue entry that joins them.
  */
 
@@ -263,10 +263,40 @@ export const deadBackend: DistributionFailure = {
       fault,
       fixes: getDeadBackendFixes(backend, run),
       advice: canUseHealthChecks(run, parameters)
-        ? 'Health checks protect only the jobs that come after the detection. Work that must survive its worker belongs in a durable queue.'
+        ? 'Skipping the worker can’t save a job that is already there. Keep each job in a queue until it’s done, so that another worker can take over.'
         : 'With jobs this long, health checks must be answered outside the work queue. Work that must survive its worker belongs in a durable queue.',
       // Unanswered jobs can hold the limit after the fault is over, until their connections time out.
       expectedDelayMs: fault.durationMs + run.longestJobMs + (fillsLimit ? KEEPALIVE_TIMEOUT_MS : 0),
+    };
+  },
+};
+
+/* A worker does its jobs, but its answers don't reach the clients. */
+
+export const lostAnswers: DistributionFailure = {
+  id: 'lost-answers',
+  harms: ['gaveUp'],
+  isGeneral: true,
+  detect(run) {
+    const timedOutIds = new Set(run.all('clientGaveUp').map(({ data }) => data.itemId));
+    const finishes = run.all('workFinished', ({ data }) => timedOutIds.has(data.itemId));
+    const countLost = (cut: DistributionFault) =>
+      finishes.filter(
+        (finish) =>
+          isDuring(finish, cut) && blocks(cut, finish.address, CLIENTS) && !blocks(cut, finish.address, DISPATCHER),
+      ).length;
+    const fault = run
+      .findFaults(['cut', 'partition'])
+      .find((cut) => !blocks(cut, CLIENTS, DISPATCHER) && 2 * countLost(cut) > timedOutIds.size);
+    if (fault === undefined) return undefined;
+    const retries = getRetries(run, run.getParametersAt(fault.fromMs));
+    return {
+      cause: `After ${fault.text}, the answers to ${formatCounted(countLost(fault), 'finished job')} didn’t reach the clients. Answers don’t pass the load balancer, so it saw nothing wrong.`,
+      explanation:
+        'A worker sends its answers straight to the clients, and that link was broken. The load balancer saw nothing wrong, so it kept using that worker. The jobs got done, but their clients never heard, and gave up.',
+      fault,
+      fixes: [retries && { id: 'client-retries', changes: retries, trades: ['duplicates'] }],
+      advice: 'Repair the network. Until then, stop sending jobs to that worker.',
     };
   },
 };
@@ -372,9 +402,10 @@ function explainFailingBackend(backend: FailingBackend, harmId: string, run: Dis
 }
 
 function getFailingBackendAdvice({ isTransient, areAllWorkersBroken }: FailingBackend): string {
-  if (isTransient) return 'The fault was short, and is over. Clients can bridge such a blip by retrying with backoff.';
+  if (isTransient)
+    return 'The fault was short, and is over. Clients can bridge such a blip if they wait a moment and retry (“backoff”).';
   if (areAllWorkersBroken) return ROLL_BACK_ADVICE;
-  return formatProcedure(procedures['replace-broken-instance']);
+  return 'Replace the broken worker, or undo the change that broke it. Until then, let clients retry jobs that are safe to run twice.';
 }
 
 /** A short fault is no sinkhole if it hit every worker, or failed too few jobs for a usual circuit breaker to matter. */
@@ -490,7 +521,8 @@ export const slowBackend: DistributionFailure = {
       explanation,
       fault,
       fixes: getSlowBackendFixes(backend, run),
-      advice: `${formatProcedure(procedures['replace-slow-instance'])} Keep enough capacity to do without it.`,
+      advice:
+        'Repair or replace the slow worker, because it gets some jobs however they’re shared out. Keep enough workers to do without it.',
     };
   },
 };

@@ -100,9 +100,10 @@ export const overload: DistributionFailure = {
   detect(run, harmId) {
     const peak = findPeak(run, ({ parameters }) => !usesAutoscaler(parameters));
     if (peak === undefined || getUtilisation(peak) < 1) return undefined;
-    const pool = formatCounted(peak.parameters.workers, 'worker');
+    const isShort = findWorkerFaults(run).some(({ fault }) => fault.fromMs < peak.toMs && fault.toMs >= peak.toMs);
+    const pool = isShort ? 'the remaining workers' : formatCounted(peak.parameters.workers, 'worker');
     const mechanism =
-      getUtilisation(peak) > 1
+      isShort || getUtilisation(peak) > 1
         ? `Jobs arrived faster than ${pool} could finish them, so the line of waiting jobs grew.`
         : `Jobs arrived just as fast as ${pool} could finish them, which left no time to catch up.`;
     return {
@@ -125,7 +126,12 @@ function findLargerPoolFix({ parameters, load }: Phase, run: DistributionEvidenc
 
 /* The pool is large enough only while no worker is missing. */
 
-type Shortage = { readonly fault: DistributionFault; readonly peak: Phase; readonly workerCount: number };
+type Shortage = {
+  readonly fault: DistributionFault;
+  readonly peak: Phase;
+  readonly workerCount: number;
+  readonly missingCount: number;
+};
 
 /** The faults and planned stops that take one worker away at a time, the harm's triggers first. */
 function getSingleWorkerFaults(run: DistributionEvidence): readonly DistributionFault[] {
@@ -143,8 +149,12 @@ function findShortage(run: DistributionEvidence): Shortage | undefined {
     if (peak === undefined) continue;
     const workerCount = run.getParametersAt(fault.fromMs).workers;
     const fitsWholePool = peak.load < workerCount;
-    const fitsWithoutOne = peak.load < workerCount - 1;
-    if (fitsWholePool && !fitsWithoutOne) return { fault, peak, workerCount };
+    const earlier = findWorkerFaults(run).filter(
+      ({ fault: { fromMs, toMs } }) => fromMs <= fault.fromMs && toMs > fault.fromMs,
+    );
+    const missingCount = Math.max(1, new Set(earlier.flatMap(({ workers }) => workers)).size);
+    const fitsTheRest = peak.load < workerCount - missingCount;
+    if (fitsWholePool && !fitsTheRest) return { fault, peak, workerCount, missingCount };
   }
   return undefined;
 }
@@ -161,17 +171,17 @@ export const noSpareCapacity: DistributionFailure = {
     const mechanism =
       shortage.workerCount === 1
         ? 'There is only one worker, so no other could step in for it.'
-        : `It takes all ${shortage.workerCount} workers to keep up with the jobs. With one missing, the rest had no time to spare.`;
+        : `Only ${shortage.workerCount - shortage.missingCount} of the ${shortage.workerCount} workers could still take jobs, which was too few to ever catch up.`;
     return {
       cause: describeShortage(shortage),
       explanation: `${mechanism} ${explainCongestion(harmId)}`,
       fault: shortage.fault,
-      fixes: [addWorkers(run, 1)],
+      fixes: [addWorkers(run, shortage.missingCount)],
     };
   },
 };
 
-function describeShortage({ fault, peak, workerCount }: Shortage): string {
-  const remaining = workerCount === 1 ? 'none' : `only ${workerCount - 1} of ${workerCount}`;
+function describeShortage({ fault, peak, workerCount, missingCount }: Shortage): string {
+  const remaining = workerCount === 1 ? 'none' : `only ${workerCount - missingCount} of ${workerCount}`;
   return `${describeLoad(peak)}. ${capitalize(fault.text)} left ${remaining} for a time.`;
 }

@@ -106,7 +106,7 @@ export const fixTexts = {
     phrase: 'Let clients wait longer for an answer',
     term: 'longer timeout',
     price:
-      'Clients wait longer for a server that hangs, and every proxy on the way needs the longer timeout too. If the work takes minutes, answer immediately and do it from a queue.',
+      'Clients wait longer for a server that hangs. Every proxy on the way needs the longer timeout too. If the work takes minutes, answer immediately and do it from a queue.',
   },
   'longer-timeout-and-workers': {
     name: 'Raise the client timeout, and add workers',
@@ -243,7 +243,7 @@ export const fixTexts = {
     phrase: 'Add more workers',
     steps: 'Keep at least one more worker than can be unavailable at the same time.',
     price:
-      'More workers cost more, and put more load on what they call. If a shared database is the bottleneck, they don’t help.',
+      'You pay for the extra workers. They also put more load on what they call, and if a shared database is the bottleneck, they don’t help.',
   },
   'higher-maximum': {
     name: 'Raise the autoscaler’s maximum',

@@ -1,5 +1,5 @@
 import { autoscalerCeiling, autoscalerFlapping, autoscalerTargetTooHigh, autoscalingLag } from './autoscaling.ts';
-import { deadBackend, failingBackend, passingErrors, slowBackend } from './badWorkers.ts';
+import { deadBackend, failingBackend, lostAnswers, passingErrors, slowBackend } from './badWorkers.ts';
 import { limitTooLow, noSpareCapacity, overload } from './capacity.ts';
 import { clientTimeoutTooShort, retryDuplicates, retryStorm } from './clients.ts';
 import {
@@ -45,6 +45,7 @@ export const failures: readonly DistributionFailure[] = [
   limitTooLow,
   noSpareCapacity,
   balancerUnreachable,
+  lostAnswers,
   autoscalerCeiling,
   autoscalerTargetTooHigh,
   autoscalerFlapping,

@@ -1,6 +1,5 @@
 import { formatExactMs, formatMs } from '#common/format/duration.ts';
 import { capitalize } from '#common/utils/text.ts';
-import { formatProcedure } from '#engine/failures/advice.ts';
 import { blocks, SILENCING_FAULTS } from '#engine/failures/faults.ts';
 import { RESULTS } from '../../model/protocol/addresses.ts';
 import { isFromProcessCrash } from '../../model/protocol/facts.ts';
@@ -8,7 +7,6 @@ import { getService } from '../../model/services.ts';
 import { explainCongestion } from './explain.ts';
 import { findPeak, getUtilisation } from './load.ts';
 import { findBalancerFaults, findTotalOutage, isDuring } from './outages.ts';
-import { procedures } from './procedures.ts';
 import { CONGESTION_HARMS, type DistributionFailure } from './types.ts';
 
 /* The load balancer, the album or every worker is out of reach. No setting of this world cures that. */
@@ -29,14 +27,12 @@ export const balancerUnreachable: DistributionFailure = {
         ? 'Clients don’t retry a request that gets no answer.'
         : `Clients make up to ${maxAttempts} attempts, with a timeout of ${formatExactMs(clientTimeoutMs)}.`;
     const state = fault.command.do === 'crash' ? 'down' : fault.command.do === 'pause' ? 'frozen' : 'cut off';
-    const zones = getService(run.parameters)
-      ? ''
-      : 'Run load balancers in more than one zone; this model has only one. ';
+    const spare = getService(run.parameters) ? '' : 'Run a second load balancer in another place. ';
     return {
       cause: `${capitalize(fault.text)} kept new jobs from the workers for ${formatMs(fault.durationMs)}${fault.hasEnded ? '' : NOT_ENDED}. ${retries}`,
       explanation: `Every job has to pass through the one load balancer. While it was ${state}, no new job reached a worker. ${harmId === 'lost' ? 'Nothing kept a copy of those jobs.' : explainCongestion(harmId)}`,
       fault,
-      advice: `${zones}Let clients retry idempotent requests, with backoff and a retry budget.`,
+      advice: `${spare}Let clients wait and retry a few times, if their jobs are safe to run twice.`,
       expectedDelayMs: fault.durationMs * Math.max(1, getUtilisation(peak)) + run.longestJobMs,
     };
   },
@@ -59,7 +55,8 @@ export const noWorkers: DistributionFailure = {
       cause: `${pool} After ${fault.text}, nobody could take new jobs for ${formatMs(toMs - fromMs)}${toMs < run.endMs ? '' : NOT_ENDED}.`,
       explanation: `The load balancer only passes jobs on, and no worker was left to do them. ${harmId === 'lost' || harmId === 'failures' ? 'Jobs that went to a missing worker came to nothing.' : explainCongestion(harmId)}`,
       fault,
-      advice: formatProcedure(procedures['several-zones']),
+      advice:
+        'Nothing helps until a worker is back. Run workers in several places, and replace failed ones automatically.',
       expectedDelayMs: toMs - fromMs + run.longestJobMs,
     };
   },
@@ -84,7 +81,7 @@ export const ackBeforeStore: DistributionFailure = {
       explanation:
         'A worker reports a job as done without waiting for the album to save the result. The album was out of reach, so those results vanished, and nobody noticed.',
       fault,
-      advice: 'Answer the client only after the storage has confirmed the write, and return an error if it doesn’t.',
+      advice: 'Report a job as done only after the album has confirmed its result, and return an error if it doesn’t.',
     };
   },
 };

@@ -2,7 +2,6 @@ import { formatExactMs, formatMs } from '#common/format/duration.ts';
 import { formatCounted } from '#common/format/format.ts';
 import { maxOf } from '#common/utils/math.ts';
 import { capitalize } from '#common/utils/text.ts';
-import { formatProcedure } from '#engine/failures/advice.ts';
 import { roundUp, timeoutFor } from '#engine/failures/formulas.ts';
 import { getEntryMs } from '#engine/narration/runEvents.ts';
 import { formatJobs, timeLink } from '#engine/narration/wording.ts';
@@ -22,7 +21,6 @@ import {
   getQueueTripMs,
   isVictim,
 } from './jobs.ts';
-import { procedures } from './procedures.ts';
 import { attemptsFor, keepDeadLetters, MIN_DELIVERIES, USUAL_DELIVERIES } from './retryFixes.ts';
 import type { WorkQueueDetection, WorkQueueEvidence, WorkQueueFailure } from './types.ts';
 import { heartbeatFor, MAX_VISIBILITY_MS, renewsInTime } from './visibility.ts';
@@ -232,7 +230,7 @@ function adviseOnDeadLetters(ids: readonly number[], run: WorkQueueEvidence): st
   const recovery = `${capitalize(formatJobs(redriven))} ${was} redriven${areDone ? `, and ${is} done` : ''}.`;
   const sentences = redriven.length > 0 ? [recovery] : [];
   if (!run.setting('poisonMended') && (waiting.length > 0 || redriven.length === 0))
-    sentences.push(formatProcedure(procedures.redrive));
+    sentences.push('Fix the bug or the job’s data, and then send it back to the queue (“redrive”).');
   else if (waiting.length > 0) sentences.push(`The bug is fixed, so redrive ${formatJobs(waiting)}.`);
   else if (redriven.length === 0) sentences.push('The bug is fixed, but no dead letter is left to redrive.');
   return sentences.join(' ');
@@ -256,7 +254,7 @@ export const deadLetteredPoison: WorkQueueFailure = {
         ? `${describeCrashLoop(loop, run)} The delivery limit is ${parameters.maxReceiveCount}.`
         : `${describePoison([...ids], run)}${limit ? ` The limit is ${limit}.` : ''}`,
       explanation: `${POISON} Retrying can’t help, so once its tries were used up, the queue set it aside for somebody to look at.`,
-      advice: `That is what the dead-letter queue is for. ${adviseOnDeadLetters([...ids], run)}`,
+      advice: `Setting such a job aside is right. ${adviseOnDeadLetters([...ids], run)}`,
       expectedDelayMs: maxOf(poison.map((letter) => getEntryMs(letter) - firstMs(letter.data.itemId))),
     };
   },

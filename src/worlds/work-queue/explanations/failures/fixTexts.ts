@@ -220,7 +220,7 @@ export const fixTexts = {
   'more-workers': {
     name: 'Add workers',
     phrase: 'Add more workers',
-    price: 'More workers cost more, and they put more load on the services that they call.',
+    price: 'You pay for the extra workers. They also put more load on the services that they call.',
   },
   'more-groups': {
     name: 'Use finer FIFO groups',

@@ -3,7 +3,14 @@ import { backlog, burst, fifoBottleneck, largeJobs, prefetchHoarding, queueing, 
 import { dispatchRateTooLow, noisyTenant, rateLimited } from './limits.ts';
 import { withLogEvidence } from './logEvidence.ts';
 import { ackBeforeWork, deadLetterExpiry, queueDataLost, retentionExpiry, tooFewDeliveries } from './losses.ts';
-import { brokerOutage, noSpareWorkers, noWorkers, stalledWorker, waitingForRecovery } from './recovery.ts';
+import {
+  brokerOutage,
+  noSpareWorkers,
+  noWorkers,
+  slowDependency,
+  stalledWorker,
+  waitingForRecovery,
+} from './recovery.ts';
 import { redelivery, slowRedelivery } from './redelivery.ts';
 import { backoffTooLong, backoffTooShort, retryStorm, throttled, thunderingHerd, tooFewAttempts } from './retries.ts';
 import { killedMidJob, sigtermIgnored } from './stops.ts';
@@ -53,6 +60,7 @@ export const failures: readonly WorkQueueFailure[] = [
   noSpareWorkers,
   slowRedelivery,
   stalledWorker,
+  slowDependency,
   deadLetteredPoison,
   queueing,
   waitingForRecovery,

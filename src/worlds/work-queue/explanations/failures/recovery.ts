@@ -8,7 +8,8 @@ import { getEntryMs } from '#engine/narration/runEvents.ts';
 import { formatJobs, timeLink } from '#engine/narration/wording.ts';
 import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
 import type { Address } from '#engine/simulation/kernel/types.ts';
-import { BROKER } from '../../../common/model/addresses.ts';
+import { BROKER, DEPENDENCY } from '../../../common/model/addresses.ts';
+import { NO_ANSWER_REASON, STORE_NO_ANSWER_REASON } from '../../model/protocol/worker.ts';
 import type { Entry } from '../../model/types.ts';
 import { hasLoggedWait, isAssumedCrash } from '../importedLog.ts';
 import { addWorkers, getPeakLoad, ifOldestFits, WAITS } from './capacity.ts';
@@ -22,7 +23,7 @@ import {
   getTransientRate,
   type Outage,
 } from './failedAttempts.ts';
-import { findMax, getDeliveries, getHoldMs } from './jobs.ts';
+import { findMax, getDeliveries, getFailureReason, getHoldMs, getLongestJobMs } from './jobs.ts';
 import { procedures } from './procedures.ts';
 import type {
   WorkQueueAttempt,
@@ -106,7 +107,7 @@ export const noWorkers: WorkQueueFailure = {
 };
 
 const NO_WORKERS = 'No worker was left to take jobs. The queue kept them safe, but they could only wait there.';
-const NO_WORKERS_ADVICE = `The queue keeps the jobs until a worker is back. ${procedures['restart-workers'].name}.`;
+const NO_WORKERS_ADVICE = 'Restart the workers, and set an alert for jobs that wait too long.';
 
 function detectEmptyPool(run: WorkQueueEvidence, harmId: string): WorkQueueDetection | undefined {
   const pool = findEmptyPool(run);
@@ -201,9 +202,29 @@ export const stalledWorker: WorkQueueFailure = {
       cause: `${capitalize(fault.text)} held up ${formatJobs(jobs.map(({ jobId }) => jobId))}. The worker kept a job for up to ${formatMs(longestMs)}.`,
       explanation: `The queue can’t tell a ${fault.command.do === 'pause' ? 'frozen' : 'slow'} worker from one that is busy with a long job. So jobs stayed with that worker, and were held up there.`,
       fault,
-      advice: 'The queue can’t tell a slow worker from a long job. Find out what holds the worker up, or replace it.',
+      advice: 'Find out what holds the worker up, or replace it.',
       expectedDelayMs: longestMs + getHoldMs(run),
     };
+  },
+};
+
+/* A slow store holds up every worker. */
+
+export const slowDependency: WorkQueueFailure = {
+  id: 'slow-dependency',
+  harms: WAITS,
+  isGeneral: true,
+  detect(run) {
+    const fault = run.findFault('slow', { target: DEPENDENCY });
+    return (
+      fault && {
+        cause: `After ${fault.text}, an attempt took up to ${formatMs(getLongestJobMs(run))}.`,
+        explanation:
+          'Every job needs the photo store, and a worker can do nothing else while it waits for the answer. So the slow photo store held up the workers, and jobs had to wait.',
+        fault,
+        advice: 'Find out what slows the photo store down. More workers or retries would also give it more to do.',
+      }
+    );
   },
 };
 
@@ -235,7 +256,7 @@ export const brokerOutage: WorkQueueFailure = {
       explanation: `Workers get every job from the queue, and report back to it. They couldn’t do either while the queue was out of reach, so jobs ${harmId === 'retries' ? 'were handed out again' : 'had to wait'}.`,
       fault,
       advice:
-        'The queue keeps its jobs on disk, so they are only late. To shorten such an outage, replicate the queue.',
+        'The queue keeps its jobs on disk, so they’re only late. To shorten such an outage, run it on several machines (“replication”).',
       expectedDelayMs: getRecoveryMs(run, fault),
     };
   },
@@ -290,7 +311,8 @@ export const waitingForRecovery: WorkQueueFailure = {
   },
 };
 
-const RETRY_ADVICE = 'Retrying is the right answer to that, and the delay is its cost.';
+const RETRY_ADVICE =
+  'Retrying is already the right answer. The wait is its cost, and it’s better than losing the jobs.';
 
 function reportOutage(outage: Outage, run: WorkQueueEvidence): WorkQueueDetection {
   return {
@@ -299,7 +321,7 @@ function reportOutage(outage: Outage, run: WorkQueueEvidence): WorkQueueDetectio
       : `${capitalize(outage.text)} ${formatOutageLength(outage)}, and made ${formatCounted(outage.failed.length, 'attempt')} fail.`,
     explanation: `${explainOutage(outage)} Those jobs had to wait for another try.`,
     fault: outage.fault,
-    advice: outage.hasEnded ? RETRY_ADVICE : 'No setting of the queue helps until the outage ends.',
+    advice: outage.hasEnded ? RETRY_ADVICE : 'Only ending the outage helps, because no job can succeed until then.',
     expectedDelayMs: Math.max(outage.durationMs + getHoldMs(run), getRetryDelayMs(outage.failed, run)),
   };
 }
@@ -308,11 +330,11 @@ function detectTransientFailures(run: WorkQueueEvidence, harmId: string): WorkQu
   const failures = getTransientFailures(run);
   const mostRetried = findMax(failures, ({ end }) => (end?.kind === 'workFailed' ? end.data.attempt : 0));
   if (mostRetried === undefined) return undefined;
+  const isUnanswered = [NO_ANSWER_REASON, STORE_NO_ANSWER_REASON].includes(getFailureReason(mostRetried)!);
   const failureCount = failures.filter(({ jobId }) => jobId === mostRetried.jobId).length;
   return ifOldestFits(run, harmId, {
     cause: `${formatShare(getTransientRate(run))} of the attempts fail, and are retried. Job ${mostRetried.jobId} failed ${formatTimes(failureCount)}.`,
-    explanation:
-      'Some tries fail by chance, and the job is then tried again. Each extra try takes time, so those jobs stayed unfinished for longer.',
+    explanation: `${isUnanswered ? 'A try fails when the network loses one of its messages' : 'Some tries fail by chance'}, and the job is then tried again. Each extra try takes time, so those jobs stayed unfinished for longer.`,
     advice: RETRY_ADVICE,
     expectedDelayMs: getRetryDelayMs(failures, run),
   });

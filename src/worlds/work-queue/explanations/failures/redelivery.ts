@@ -203,22 +203,26 @@ export const slowRedelivery: WorkQueueFailure = {
   detect(run, harmId) {
     const job = findStrandedJob(run);
     if (job === undefined) return undefined;
-    const isByLossyNetwork = job.fault === undefined && job.parameters.messageLossProbability > 0;
+    const isByLossyNetwork = job.fault === undefined && getLossRate(job, run) > 0;
     const isAboutWaits = WAITS.some((id) => id === harmId);
     // On a lossy network, most jobs wait because the workers do, and not for their own redelivery.
-    if (isByLossyNetwork && isAboutWaits) return reportLossyNetwork(job);
+    if (isByLossyNetwork && isAboutWaits) return reportLossyNetwork(job, run);
     return reportStrandedJob(job, run);
   },
 };
 
-function reportLossyNetwork(job: StrandedJob): WorkQueueDetection {
-  const { messageLossProbability, visibilityTimeoutMs } = job.parameters;
+/** The losses may have begun during the delivery. */
+const getLossRate = ({ parameters, delivery }: StrandedJob, run: WorkQueueEvidence): number =>
+  parameters.messageLossProbability || run.getParametersAt(delivery.toMs).messageLossProbability;
+
+function reportLossyNetwork(job: StrandedJob, run: WorkQueueEvidence): WorkQueueDetection {
+  const { visibilityTimeoutMs } = job.parameters;
   return {
-    cause: `${formatShare(messageLossProbability)} of the messages get lost. After each loss, a worker waits for its timeout, or a job for the visibility timeout of ${formatExactMs(visibilityTimeoutMs)}. So the workers finish fewer jobs.`,
+    cause: `${formatShare(getLossRate(job, run))} of the messages get lost. After each loss, a worker waits for its timeout, or a job for the visibility timeout of ${formatExactMs(visibilityTimeoutMs)}. So the workers finish fewer jobs.`,
     explanation:
       'The network lost some messages, and the only way to notice that is to wait in vain for an answer. Workers and jobs lost time in such waits, so jobs were held up.',
     fixes: [findShorterTimeoutFix(job)],
-    advice: `Timeouts recover from a lost message, but each one costs time. Repair the network.${describeShorterTimeout(job)}`,
+    advice: `Repair the network. Until then, waiting and trying again is the only way to make up for a lost message.${describeShorterTimeout(job)}`,
   };
 }
 
@@ -233,7 +237,7 @@ function reportStrandedJob(job: StrandedJob, run: WorkQueueEvidence): WorkQueueD
     explanation: `${explainVisibility(parameters)} ${formatSilence(fault)}, so a job had to sit out that time before it could get another try.`,
     fault,
     fixes: [findShorterTimeoutFix(job)],
-    advice: `That is how a queue recovers a job from a silent worker.${describeShorterTimeout(job)}${restart}`,
+    advice: `Some wait is unavoidable: the queue can’t tell a silent worker from a busy one, so a shorter wait gets more jobs done twice.${describeShorterTimeout(job)}${restart}`,
     expectedDelayMs: visibilityTimeoutMs + HEADROOM * batchMs + lostPollMs,
   };
 }

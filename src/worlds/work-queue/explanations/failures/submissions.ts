@@ -1,7 +1,6 @@
 import { formatExactMs, formatMs } from '#common/format/duration.ts';
 import { formatCounted, formatShare } from '#common/format/format.ts';
 import { capitalize } from '#common/utils/text.ts';
-import { formatProcedure } from '#engine/failures/advice.ts';
 import { SILENCING_FAULTS, separates } from '#engine/failures/faults.ts';
 import { HEADROOM, MINUTE_MS, roundUp, timeoutFor } from '#engine/failures/formulas.ts';
 import { getEntryMs } from '#engine/narration/runEvents.ts';
@@ -10,7 +9,6 @@ import type { Params } from '../../model/parameters.ts';
 import { addWorkers, findOverload } from './capacity.ts';
 import { formatOutageLength } from './failedAttempts.ts';
 import { getQueueTripMs } from './jobs.ts';
-import { procedures } from './procedures.ts';
 import { attemptsFor } from './retryFixes.ts';
 import type { WorkQueueEvidence, WorkQueueFailure, WorkQueueFix } from './types.ts';
 
@@ -121,7 +119,7 @@ export const queueUnreachable: WorkQueueFailure = {
       explanation: `${CONFIRMATION} The queue was out of reach, so no confirmation came, and the producer gave up.`,
       fault,
       fixes: [canBridge && retrySubmissions(parameters, Math.ceil(neededMs / timeoutMs), timeoutMs)],
-      advice: formatProcedure(procedures.outbox),
+      advice: 'Save each job in a database first, and send it from there once the queue is back (“outbox”).',
     };
   },
 };

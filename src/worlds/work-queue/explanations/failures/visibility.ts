@@ -2,6 +2,7 @@ import { formatExactMs, formatMs, formatMsPair } from '#common/format/duration.t
 import { formatCounted } from '#common/format/format.ts';
 import { sumBy } from '#common/utils/math.ts';
 import { batchSizeFor, HOUR_MS, MINUTE_MS, roundDown } from '#engine/failures/formulas.ts';
+import { DEPENDENCY } from '../../../common/model/addresses.ts';
 import type { Params } from '../../model/parameters.ts';
 import { acksBeforeWork } from '../../model/protocol/worker.ts';
 import { explainExtraTry, explainVisibility } from './explain.ts';
@@ -156,6 +157,11 @@ export const visibilityTooShort: WorkQueueFailure = {
     const isLossy = run.periods.some(({ messageLossProbability }) => messageLossProbability > 0);
     const isHeldUpByLoss = isLossy && getPlainJobMs(parameters) < visibilityTimeoutMs;
     if (isHeldUpByLoss && (harmId === 'open' || harmId === 'timeInSystemP95Ms')) return undefined;
+    const { fromMs, toMs } = expiry.delivery;
+    const isStoreSlow = run.findFault('slow', { target: DEPENDENCY, fromMs, toMs }) !== undefined;
+    const isOnlyLoss = isHeldUpByLoss && run.faults.length === 0 && parameters.itemSize === 'constant';
+    const holdUp = isStoreSlow ? 'The slow photo store' : isOnlyLoss && 'A lost message';
+    const delay = holdUp ? `${holdUp} made a job take` : 'A job took';
     const longer = raiseVisibility(run, parameters);
     const wantedMs = longer ? longer.changes.visibilityTimeoutMs! : Infinity;
     // A timeout that is already beyond a vendor's limit shows that the queue is another vendor's.
@@ -164,7 +170,7 @@ export const visibilityTooShort: WorkQueueFailure = {
     const fixes = passesLimit || heartbeatMs > 0 ? [renew(parameters), longer] : [longer, renew(parameters)];
     return {
       cause: describeLongJob(run, expiry),
-      explanation: `${explainVisibility(parameters)} A worker needed longer than that, and the queue can’t tell slow from dead. ${explainExtraTry(harmId)}`,
+      explanation: `${explainVisibility(parameters)} ${delay} longer than that, and the queue can’t tell slow from dead. ${explainExtraTry(harmId)}`,
       // If late deletes are refused, an idempotent job would still come back for ever.
       fixes: [...fixes, lateDeleteAccepted && { id: 'idempotent', changes: { idempotent: true } }],
     };

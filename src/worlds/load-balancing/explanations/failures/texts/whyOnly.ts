@@ -14,6 +14,14 @@ export const whyOnly = {
       ],
     },
   },
+  'lost-answers': {
+    name: 'Answers don’t reach the clients',
+    example: {
+      untilMs: 20_000,
+      parameters: { clientTimeoutMs: 5_000 },
+      script: [{ atMs: 5_000, do: 'cut', from: 'worker-2', to: 'clients' }],
+    },
+  },
   'passing-errors': {
     name: 'Transient errors',
     example: {

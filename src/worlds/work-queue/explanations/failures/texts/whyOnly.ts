@@ -11,6 +11,14 @@ export const whyOnly = {
     name: 'Retries wait for recovery',
     example: 'exponential',
   },
+  'slow-dependency': {
+    name: 'Slow dependency',
+    example: {
+      untilMs: 40_000,
+      parameters: { dependencyConcurrency: 8, dependencyMs: 300, visibilityTimeoutMs: 60_000 },
+      script: [{ atMs: 5_000, do: 'slow', target: 'photo-store', factor: 8 }],
+    },
+  },
   'large-jobs': {
     name: 'A few large jobs',
     example: {

@@ -13,17 +13,18 @@ import { NO_ANSWER_REASON, STORE_NO_ANSWER_REASON } from '../../model/protocol/w
 import type { Entry } from '../../model/types.ts';
 import { hasLoggedWait, isAssumedCrash } from '../importedLog.ts';
 import { addWorkers, getPeakLoad, ifOldestFits, WAITS } from './capacity.ts';
-import { explainOutage } from './explain.ts';
+import { explainExtraTry, explainOutage } from './explain.ts';
 import {
   describeOutage,
   findOutage,
   formatOutageLength,
   formatTimes,
+  getFailedAttempts,
   getTransientFailures,
   getTransientRate,
   type Outage,
 } from './failedAttempts.ts';
-import { findMax, getDeliveries, getFailureReason, getHoldMs, getLongestJobMs } from './jobs.ts';
+import { findMax, getDeliveries, getFailureReason, getHoldMs, getLongestJobMs, isVictim } from './jobs.ts';
 import { procedures } from './procedures.ts';
 import type {
   WorkQueueAttempt,
@@ -212,19 +213,22 @@ export const stalledWorker: WorkQueueFailure = {
 
 export const slowDependency: WorkQueueFailure = {
   id: 'slow-dependency',
-  harms: WAITS,
+  harms: [...WAITS, 'lost', 'deadLettered'],
   isGeneral: true,
-  detect(run) {
+  detect(run, harmId) {
     const fault = run.findFault('slow', { target: DEPENDENCY });
-    return (
-      fault && {
-        cause: `After ${fault.text}, an attempt took up to ${formatMs(getLongestJobMs(run))}.`,
-        explanation:
-          'Every job needs the photo store, and a worker can do nothing else while it waits for the answer. So the slow photo store held up the workers, and jobs had to wait.',
-        fault,
-        advice: 'Find out what slows the photo store down. More workers or retries would also give it more to do.',
-      }
-    );
+    if (fault === undefined) return undefined;
+    const isGivenUp = harmId === 'lost' || harmId === 'deadLettered';
+    const timedOut = getFailedAttempts(run).filter((attempt) => getFailureReason(attempt) === NO_ANSWER_REASON);
+    if (isGivenUp && !timedOut.some(({ jobId }) => isVictim(run, harmId, jobId))) return undefined;
+    return {
+      cause: `After ${fault.text}, an attempt took up to ${formatMs(getLongestJobMs(run))}.${timedOut.length > 0 ? ` ${formatCounted(timedOut.length, 'call')} timed out.` : ''}`,
+      explanation: isGivenUp
+        ? `Every job needs the photo store, which answered so slowly that workers stopped waiting. ${explainExtraTry(harmId)}`
+        : 'Every job needs the photo store, and a worker can do nothing else while it waits for the answer. So the slow photo store held up the workers, and jobs had to wait.',
+      fault,
+      advice: 'Find out what slows the photo store down. More workers or retries would also give it more to do.',
+    };
   },
 };
 

@@ -26,16 +26,9 @@ export const whyOnly = {
   'slow-network': {
     name: 'Slow network',
     example: {
-      untilMs: 30_000,
-      parameters: {
-        workers: 4,
-        arrivalRatePerSecond: 2,
-        itemCount: 0,
-        processingMs: 100,
-        leaseDurationMs: 15_000,
-        renewDeadlineMs: 10_000,
-      },
-      script: [{ atMs: 5_000, do: 'set', parameter: 'linkMs', value: 900 }],
+      untilMs: 18_000,
+      parameters: { arrivalRatePerSecond: 1.5, prepareMs: 1_000, linkMs: 100, leaderStopsAtDeadline: false },
+      script: [{ atMs: 8_000, do: 'set', parameter: 'linkMs', value: 900 }],
     },
   },
   'workers-down': {

@@ -15,8 +15,14 @@ export const whyOnly = {
     name: 'Slow dependency',
     example: {
       untilMs: 40_000,
-      parameters: { dependencyConcurrency: 8, dependencyMs: 300, visibilityTimeoutMs: 60_000 },
-      script: [{ atMs: 5_000, do: 'slow', target: 'photo-store', factor: 8 }],
+      parameters: {
+        dependencyConcurrency: 8,
+        dependencyMs: 300,
+        arrivalRatePerSecond: 0.5,
+        maxAttempts: 2,
+        visibilityTimeoutMs: 60_000,
+      },
+      script: [{ atMs: 5_000, do: 'slow', target: 'photo-store', factor: 40 }],
     },
   },
   'large-jobs': {

@@ -27,7 +27,7 @@ export const workersDown: LeaderElectionFailure = {
     if (workers === 0)
       return {
         cause: 'The number of workers is 0, so the leader has nobody to assign jobs to.',
-        explanation: 'The leader only hands jobs out, and there was no worker to do them. So they piled up.',
+        explanation: 'The leader only assigns jobs, and there was no worker to do them. So they piled up.',
         advice: 'Start workers.',
       };
     const now = getLastRound(run);
@@ -40,7 +40,7 @@ export const workersDown: LeaderElectionFailure = {
       fault && {
         cause: `After ${fault.text}, the jobs that were assigned there stayed undone. The leader assigns jobs to all workers in turn, and doesn’t check their health.`,
         explanation:
-          'The leader hands jobs to each worker in turn, without checking that they get done. One worker couldn’t finish any, so its jobs piled up.',
+          'The leader assigns jobs to each worker in turn, without checking that they get done. One worker couldn’t finish any, so its jobs piled up.',
         fault,
         advice:
           'Watch the workers too, and give a silent worker’s jobs to another. A job may then run twice, so make that harmless (“idempotency”).',
@@ -63,7 +63,7 @@ export const leaderCannotWork: LeaderElectionFailure = {
     return (
       fault && {
         cause: `${run.capitalisedName(leader)} leads, but after ${fault.text}, it couldn’t get jobs done. The election doesn’t check whether the leader reaches its data.`,
-        explanation: `${cuts.includes(fault) ? 'The leader was cut off from data that it needs, but no election checks for that' : 'Every job depends on a service that had stopped, and no leader can work around that'}. So ${harmId === 'openJobs' ? 'jobs piled up unfinished' : 'it kept the lead, and nobody handed out jobs'}.`,
+        explanation: `${cuts.includes(fault) ? 'The leader was cut off from data that it needs, but no election checks for that' : 'Every job depends on a service that had stopped, and no leader can work around that'}. So ${harmId === 'openJobs' ? 'jobs piled up unfinished' : 'it kept the lead, and nobody assigned jobs'}.`,
         fault,
         // The playground counts this as downtime, but it doesn't explain any time in which nobody leads.
         expectedDelayMs: 0,
@@ -86,7 +86,7 @@ export const backlog: LeaderElectionFailure = {
     if (workers === 0 || load <= workers) return undefined;
     return {
       cause: `A job takes ${formatMs(processingMs + 2 * linkMs)} until its result is saved, so the arriving jobs need ${formatCounted(Math.ceil(load), 'worker')}. There ${workers === 1 ? 'is' : 'are'} only ${workers}.`,
-      explanation: `Jobs arrived faster than ${formatCounted(workers, 'worker')} could finish them. The leader only hands jobs out, so the extra ones piled up.`,
+      explanation: `Jobs arrived faster than ${formatCounted(workers, 'worker')} could finish them. The leader doesn’t do jobs itself, so the extra ones piled up.`,
       fixes: [{ id: 'more-workers', changes: { workers: capacityFor(load) } }],
     };
   },

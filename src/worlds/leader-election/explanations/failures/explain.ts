@@ -7,8 +7,8 @@ export const TURNS = 'A leader gets only a short turn, and must keep asking the 
 /** The last sentence, after one in which the lead passed on without the old leader's knowledge, or was given up. */
 export function explainOutcome(harmId: LeaderElectionHarmId): string {
   if (harmId === 'staleWritesAccepted') return 'Two leaders then wrote to storage in the wrong order.';
-  if (harmId === 'jobsDoneTwice') return 'Two leaders gave out the same job, so it was done twice.';
-  if (harmId === 'leaderlessMs') return 'For a time, nobody handed out jobs.';
+  if (harmId === 'jobsDoneTwice') return 'Two leaders assigned the same job, so it was done twice.';
+  if (harmId === 'leaderlessMs') return 'For a time, nobody assigned jobs.';
   return harmId === 'failovers' ? 'So the lead had to be given out again.' : 'So there were two leaders.';
 }
 

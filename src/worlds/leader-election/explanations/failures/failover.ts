@@ -138,7 +138,7 @@ function detectCutOffLeader(run: Evidence): LeaderElectionDetection | undefined 
   return {
     cause: `After ${fault.text}, the leader could reach neither the lock service nor storage. ${describeWait(parameters)}`,
     explanation:
-      'A cut-off leader can’t hand out jobs, but the other coordinators can’t tell it from a slow one. So they have to wait until its turn has run out, and no job is handed out meanwhile.',
+      'A cut-off leader can’t assign jobs, but the other coordinators can’t tell it from a slow one. So they have to wait until its turn has run out, and no job is assigned meanwhile.',
     fault,
     fixes: [shortenTimers(parameters, false)],
     advice: NORMAL_WAIT,
@@ -178,7 +178,7 @@ export const leaseNotReleased: LeaderElectionFailure = {
     return {
       cause: `Release on shutdown is off, so after ${fault.text}, its ${getLeaseNoun(parameters)} stayed in place. ${describeWait(parameters)}`,
       explanation:
-        'The leader shut down without telling the lock service, so its turn kept running. No other coordinator may lead until that turn is over, so nobody handed out jobs.',
+        'The leader shut down without telling the lock service, so its turn kept running. No other coordinator may lead until that turn is over, so nobody assigned jobs.',
       fault,
       fixes: [{ id: 'release-on-stop', changes: { releasesOnStop: true } }],
       expectedDelayMs: Math.min(getTotalMs(shutdowns), shutdowns.length * getFailoverMs(parameters)),
@@ -205,13 +205,13 @@ export const herdEffect: LeaderElectionFailure = {
 
 function explainFailover({ fault, isReleased, hasLease, began }: ReturnType<typeof getFailovers>[number]): string {
   if (isReleased)
-    return 'The leader gave up its turn as it shut down. Another coordinator first has to find that out and ask for the lead, and nobody hands out jobs until then.';
+    return 'The leader gave up its turn as it shut down. Another coordinator first has to find that out and ask for the lead, and nobody assigns jobs until then.';
   const isLeaderStopped =
     ['crash', 'pause', 'stop'].includes(fault.command.do) && fault.addresses.includes(began.address);
   if (!isLeaderStopped)
-    return `${TURNS} This one couldn’t get through, so it lost the lead. Nobody hands out jobs until a new turn begins.`;
+    return `${TURNS} This one couldn’t get through, so it lost the lead. Nobody assigns jobs until a new turn begins.`;
   const wait = hasLease ? 'until its turn has run out' : 'a while before one of them takes over';
-  return `The other coordinators can’t tell a ${formatState(fault)} leader from a slow one. So they have to wait ${wait}, and nobody hands out jobs meanwhile.`;
+  return `The other coordinators can’t tell a ${formatState(fault)} leader from a slow one. So they have to wait ${wait}, and nobody assigns jobs meanwhile.`;
 }
 
 export const failoverTime: LeaderElectionFailure = {

@@ -19,7 +19,7 @@ export const fixTexts = {
   },
   lease: {
     name: 'Elect with a lease, and check fencing tokens',
-    phrase: 'Let a lock service pick one leader, for a short turn',
+    phrase: 'Let a lock service give one leader a short turn',
     term: 'lease',
     price:
       'You have to run a lock service, and nobody leads while it is unreachable. To stop a frozen leader, storage must also check a fencing token in every write.',
@@ -101,7 +101,7 @@ export const fixTexts = {
   },
   'watch-predecessor': {
     name: 'Watch only the predecessor',
-    phrase: 'Wake only the next coordinator in line',
+    phrase: 'Wake only the coordinator whose turn is next',
     price: 'A standby must move its watch when its predecessor leaves.',
   },
   'shorter-timers': {

@@ -45,7 +45,7 @@ export const noStandby: LeaderElectionFailure = {
     return {
       cause: `${reason}. After ${fault.text}, no other could take over.`,
       explanation:
-        'Only one coordinator can lead here, and no other stands by to take over. While it was away, nobody handed out jobs.',
+        'Only one coordinator can lead here, so no other could take over. While it was away, nobody assigned jobs.',
       fault,
       fixes: [{ id: 'elected-standby', changes, trades: REPEATED_JOBS }],
       advice: fault.durationMs < 2 * failoverMs ? [smallGain, pauseAdvice].filter(Boolean).join(' ') : undefined,
@@ -66,7 +66,7 @@ export const allCoordinatorsDown: LeaderElectionFailure = {
       fault && {
         cause: `After ${fault.text}, no coordinator was left to lead. For ${formatMs(getTotalMs(parts))}, none of them was running.`,
         explanation:
-          'Only a running coordinator can take over as the leader, and none was left. So nobody handed out jobs.',
+          'Only a running coordinator can take over as the leader, and none was left. So nobody assigned jobs.',
         fault,
         advice:
           'Restart failed coordinators automatically. Run them in different places and update them one at a time, so that they don’t all stop together.',
@@ -92,7 +92,7 @@ export const lockServiceUnreachable: LeaderElectionFailure = {
     return {
       cause: `After ${fault.text}, ${who} from the lock service, so nobody could hold a ${getLeaseNoun(run.parameters)}.`,
       explanation:
-        'Only the lock service can make a coordinator the leader, and only for a short turn. No coordinator got an answer from it, so nobody could lead or hand out jobs.',
+        'Only the lock service can make a coordinator the leader, and only for a short turn. No coordinator got an answer from it, so nobody could lead or assign jobs.',
       fault,
       advice: `Having no leader is safer than having two, so ${repair}. ${isDown ? REPLICATE_LOCK_SERVICE : ADD_SECOND_ROUTE}`,
       expectedDelayMs: getTotalMs(parts),

@@ -99,7 +99,7 @@ export const zombieLeader: LeaderElectionFailure = {
         ? 'A frozen leader doesn’t notice that it’s being replaced. It woke up and finished a write that it had begun.'
         : 'A leader was replaced, but one of its writes reached storage only after that.';
     const outcome = isAboutDuplicates
-      ? 'Storage accepted it, so a job was handed out and done twice.'
+      ? 'Storage accepted it, so a job was assigned and done twice.'
       : 'Storage doesn’t check who leads, so it accepted that write after the new leader’s.';
     const isAskedFirst = leaderChecksBeforeWrite && hasLockService(strategy);
     return {
@@ -173,7 +173,7 @@ function describeRepeat(run: Evidence, jobId: number, [first, second]: readonly 
 
 function explainRepeat(run: Evidence, jobId: number, writes: readonly Write[]): string {
   if (writes.length > 1)
-    return 'A leader hands a job out unless it has heard that this already happened. That news didn’t come in time, so the job was handed out and done twice.';
+    return 'A leader assigns a job unless it has heard that this already happened. That news didn’t come in time, so the job was assigned and done twice.';
   return run.all('workStarted', ({ data }) => data.jobId === jobId).length > 1
     ? 'Storage sends a job again until a worker reports it as done. That report didn’t come in time, so the job was done twice.'
     : 'A worker saved a job’s result, but heard nothing back in time. It couldn’t know that this had worked, so it saved the result twice.';

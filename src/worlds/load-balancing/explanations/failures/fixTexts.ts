@@ -225,7 +225,7 @@ export const fixTexts = {
   },
   'shared-queue': {
     name: 'Keep the jobs in one shared queue',
-    phrase: 'Keep all jobs in one line, for the next free worker',
+    phrase: 'Hold each job back until some worker is free',
     term: 'shared queue',
     soThat: 'no job waits behind a worker that is held up',
     steps: 'Let the load balancer hold the waiting requests, and give each to the next free worker.',

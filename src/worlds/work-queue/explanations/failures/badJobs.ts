@@ -196,7 +196,7 @@ function detectCrashingPoison(run: WorkQueueEvidence, harmId: string): WorkQueue
     : 'So limit the deliveries, and move the job to a dead-letter queue.';
   return {
     cause: `${describeCrashLoop(loop, run)} ${limit}`,
-    explanation: `One job seems to crash the worker that takes it. A dead worker can’t report that, so the queue handed the job out again. ${explainExtraTry(harmId)}`,
+    explanation: `One job seems to crash the worker that takes it. A dead worker can’t report that, so the queue delivered the job again. ${explainExtraTry(harmId)}`,
     fault,
     fixes: [!hasUsualLimit && { id: 'dead-letter-queue', changes, trades: ['deadLettered'] }],
     advice: `A new worker would crash on it too. ${remedy} Each delivery until then costs a worker, so workers must restart automatically.`,

@@ -225,7 +225,7 @@ export const fifoBottleneck: WorkQueueFailure = {
       : `So only ${fifoGroups} of the ${workers} workers can work off a burst.`;
     return {
       cause: `The FIFO queue has ${formatCounted(fifoGroups, 'group')}, and only one job of a group is in flight at a time. ${effect}`,
-      explanation: `To keep jobs in order, the queue hands out only one job of each group at a time. With just ${formatCounted(fifoGroups, 'group')}, too few jobs could run side by side, so the rest had to wait.`,
+      explanation: `To keep jobs in order, the queue delivers only one job of each group at a time. With just ${formatCounted(fifoGroups, 'group')}, too few jobs could run side by side, so the rest had to wait.`,
       fixes: [{ id: 'more-groups', changes: { fifoGroups: HEADROOM * needed, workers: Math.max(workers, needed) } }],
       expectedDelayMs: waitMs + getHoldMs(run),
     };

@@ -27,7 +27,7 @@ export function explainExtraTry(harmId: string): string {
 }
 
 export const explainVisibility = ({ visibilityTimeoutMs }: Params): string =>
-  `The queue hands a job out again after ${formatExactMs(visibilityTimeoutMs)} without news of it.`;
+  `The queue delivers a job again after ${formatExactMs(visibilityTimeoutMs)} without news of it.`;
 
 export function explainOutage({ fault, failed }: Outage): string {
   if (fault === undefined) return 'For a time, one try after another failed.';

@@ -3,7 +3,7 @@ import type { FixTexts } from '#engine/failures/failureTexts.ts';
 export const fixTexts = {
   'longer-visibility': {
     name: 'Raise the visibility timeout',
-    phrase: 'Give a worker more time before its job is handed out again',
+    phrase: 'Give a worker more time before its job is delivered again',
     term: 'longer visibility timeout',
     steps:
       'Set it to twice your longest job, including its wait in a prefetch buffer. Service Bus allows at most 5 min, and SQS 12 h. In RabbitMQ, raise `consumer_timeout`.',
@@ -182,7 +182,7 @@ export const fixTexts = {
   },
   'dispatch-rate': {
     name: 'Deliver no faster than the dependency allows',
-    phrase: 'Hand out jobs no faster than the photo store allows',
+    phrase: 'Deliver jobs no faster than the photo store allows',
     term: 'rate limit',
     price: 'Jobs wait in the queue instead. Every other caller of the dependency counts against its limit too.',
     recipe: 'rate-limit',
@@ -190,7 +190,7 @@ export const fixTexts = {
   },
   'higher-dispatch-rate': {
     name: 'Raise the dispatch rate',
-    phrase: 'Let the queue hand out more jobs a second',
+    phrase: 'Let the queue deliver more jobs a second',
     price: 'Whatever the rate protects must be able to take the load.',
   },
   'fair-queue': {

@@ -75,7 +75,7 @@ export const dispatchRateTooLow: WorkQueueFailure = {
     return {
       cause: `The queue delivers at most ${formatRate(rate)}. Jobs came faster, so one can wait about ${formatMs(waitMs)} for a token.`,
       explanation:
-        'The queue hands out only so many jobs a second, however many workers are free. Jobs arrived faster than that, so they had to wait.',
+        'The queue delivers only so many jobs a second, however many workers are free. Jobs arrived faster than that, so they had to wait.',
       fixes: [wanted > rate && { id: 'higher-dispatch-rate', changes: { dispatchRatePerSecond: wanted } }],
       advice:
         'That is the cost of a rate limit, and more workers don’t help. Ask for a higher quota, or give urgent jobs a queue of their own.',
@@ -113,7 +113,7 @@ export const noisyTenant: WorkQueueFailure = {
     return {
       cause: `One tenant began a bulk import ${timeLink(imports[0]!)}. The queue delivers in order of arrival, so job ${victim.data.itemId} of another tenant had ${formatCounted(ahead.length, 'imported job')} ahead of it.`,
       explanation:
-        'One customer sent a large batch of jobs. The queue hands jobs out in order of arrival, so other customers’ jobs had to wait behind that batch.',
+        'One customer sent a large batch of jobs. The queue delivers jobs in order of arrival, so other customers’ jobs had to wait behind that batch.',
       fixes: [
         parameters.fifoGroups === 0 && {
           id: 'fair-queue',

@@ -120,7 +120,7 @@ export const tooFewDeliveries: WorkQueueFailure = {
     const event = delivery.outcome === 'expired' ? 'its visibility timeout ran out' : 'its worker released it';
     return {
       cause: `No attempt at job ${itemId} failed, but ${event}. That counts as a delivery too, and the limit is ${formatCounted(receives, 'delivery', 'deliveries')}.`,
-      explanation: `The queue counts a try whenever it hands a job out, even if the job only comes back unfinished. A job gets just ${formatCounted(receives, 'try', 'tries')}, so one was set aside although it had never failed.`,
+      explanation: `The queue counts a try whenever it delivers a job, even if the job only comes back unfinished. A job gets just ${formatCounted(receives, 'try', 'tries')}, so one was set aside although it had never failed.`,
       fixes: [
         { id: 'more-attempts', changes: { maxReceiveCount: USUAL_DELIVERIES, idempotent: true }, trades: ['open'] },
       ],

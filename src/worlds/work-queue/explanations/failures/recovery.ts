@@ -257,7 +257,7 @@ export const brokerOutage: WorkQueueFailure = {
     if (fault === undefined) return undefined;
     return {
       cause: describeBrokerOutage(fault, findLostPoll(fault, run)),
-      explanation: `Workers get every job from the queue, and report back to it. They couldn’t do either while the queue was out of reach, so jobs ${harmId === 'retries' ? 'were handed out again' : 'had to wait'}.`,
+      explanation: `Workers get every job from the queue, and report back to it. They couldn’t do either while the queue was unreachable, so jobs ${harmId === 'retries' ? 'were delivered again' : 'had to wait'}.`,
       fault,
       advice:
         'The queue keeps its jobs on disk, so they’re only late. To shorten such an outage, run it on several machines (“replication”).',
@@ -338,7 +338,7 @@ function detectTransientFailures(run: WorkQueueEvidence, harmId: string): WorkQu
   const failureCount = failures.filter(({ jobId }) => jobId === mostRetried.jobId).length;
   return ifOldestFits(run, harmId, {
     cause: `${formatShare(getTransientRate(run))} of the attempts fail, and are retried. Job ${mostRetried.jobId} failed ${formatTimes(failureCount)}.`,
-    explanation: `${isUnanswered ? 'A try fails when the network loses one of its messages' : 'Some tries fail by chance'}, and the job is then tried again. Each extra try takes time, so those jobs stayed unfinished for longer.`,
+    explanation: `${isUnanswered ? 'A try fails when the network loses one of its messages' : 'Some tries fail at random'}, and the job is then tried again. Each extra try takes time, so those jobs stayed unfinished for longer.`,
     advice: RETRY_ADVICE,
     expectedDelayMs: getRetryDelayMs(failures, run),
   });

@@ -137,7 +137,7 @@ function explainRepeat({ kind, fault }: Repeat): string {
     return 'A network can deliver the same message twice. That happened to a job’s result, so the album got it twice.';
   if (kind === 'unansweredWrite')
     return 'A worker sent a result to the album, but heard nothing back in time. It couldn’t know that the result gets saved anyway, so the job was tried again, and done twice.';
-  return `The queue hands a job out again unless it hears in time that the job is done. ${formatSilence(fault)}, so no such news came in time, and the job was done twice.`;
+  return `The queue delivers a job again unless it hears in time that the job is done. ${formatSilence(fault)}, so no such news came in time, and the job was done twice.`;
 }
 
 function describeRepeat(repeat: Repeat, run: WorkQueueEvidence): string {

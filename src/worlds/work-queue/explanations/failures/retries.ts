@@ -180,7 +180,7 @@ export const tooFewAttempts: WorkQueueFailure = {
       cause: logged
         ? `${logged} The simulation gives a job only ${limit}.`
         : `${formatShare(rate)} of the attempts fail, and a job gets only ${limit}. That was not enough for ${formatJobs(getJobIds(fatal))}.`,
-      explanation: `Some tries fail by chance, and a job gets only ${formatTries(parameters)}. A job that had no luck with that was ${formatGivenUp(harmId)}, although it could still have succeeded.`,
+      explanation: `Some tries fail at random, and a job gets only ${formatTries(parameters)}. A job that had no luck with that was ${formatGivenUp(harmId)}, although it could still have succeeded.`,
       fixes: [more, keepGivenUp(parameters)],
       advice: 'Give each job more tries, and find out why so many fail.',
     };

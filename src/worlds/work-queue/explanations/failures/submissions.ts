@@ -116,7 +116,7 @@ export const queueUnreachable: WorkQueueFailure = {
     const canBridge = fault.hasEnded && timeoutMs <= Math.max(submitTimeoutMs, MAX_SUBMIT.timeoutMs);
     return {
       cause: `${capitalize(fault.text)} ${formatOutageLength(fault)}, and a producer got no answer from the queue. ${formatPatience(parameters)}`,
-      explanation: `${CONFIRMATION} The queue was out of reach, so no confirmation came, and the producer gave up.`,
+      explanation: `${CONFIRMATION} The queue was unreachable, so no confirmation came, and the producer gave up.`,
       fault,
       fixes: [canBridge && retrySubmissions(parameters, Math.ceil(neededMs / timeoutMs), timeoutMs)],
       advice: 'Save each job in a database first, and send it from there once the queue is back (“outbox”).',

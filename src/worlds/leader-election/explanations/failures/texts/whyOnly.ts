@@ -26,9 +26,15 @@ export const whyOnly = {
   'slow-network': {
     name: 'Slow network',
     example: {
-      untilMs: 18_000,
-      parameters: { arrivalRatePerSecond: 1.5, prepareMs: 1_000, linkMs: 100, leaderStopsAtDeadline: false },
-      script: [{ atMs: 8_000, do: 'set', parameter: 'linkMs', value: 900 }],
+      untilMs: 30_000,
+      parameters: {
+        workers: 6,
+        arrivalRatePerSecond: 1.5,
+        prepareMs: 1_000,
+        linkMs: 100,
+        leaderStopsAtDeadline: false,
+      },
+      script: [{ atMs: 8_000, do: 'set', parameter: 'linkMs', value: 1_200 }],
     },
   },
   'workers-down': {

@@ -98,13 +98,13 @@ const WORDS: ByWorld<WorldWords> = {
     },
     setups: {
       'sandbox-leader': {
-        system: 'Several coordinators stand by, but only one, the leader, hands out jobs to the workers.',
+        system: 'There are several coordinators, but only one, the leader, assigns jobs to the workers.',
       },
     },
     parts: {
-      'lock-service': 'A lock service decides which coordinator is the leader, and only the leader hands out jobs.',
+      'lock-service': 'A lock service decides which coordinator is the leader, and only the leader assigns jobs.',
       broker: 'One of several coordinators, the leader, takes jobs from a queue and hands them to workers.',
-      storage: 'One of several coordinators, the leader, hands out jobs and notes each one in storage.',
+      storage: 'One of several coordinators, the leader, assigns jobs and notes each one in storage.',
     },
   },
   'replicated-queue': {

@@ -26,7 +26,11 @@ const COMMANDS: { readonly [verb: string]: Phrases } = {
   terminate: ['stopping {target}', '{process} was told to stop'],
   pause: ['freezing {target}', '{process} froze{duration}'],
   resume: ['waking {target}', '{process} woke up, unaware that it had been frozen', '{target} woke up'],
-  slow: ['slowing down {target}', '{process} became {factor} times slower{duration}'],
+  slow: [
+    'slowing down {target}',
+    '{process} became {factor} times slower{duration}',
+    '{target} became {factor} times slower',
+  ],
   unslow: ['restoring the speed of {target}', '{process} returned to normal speed'],
   skew: ['changing the clock of {target}', 'the clock of {target} changed'],
   wipeDisk: ['wiping the disk of {target}', 'the disk of {target} was wiped'],
@@ -50,6 +54,12 @@ const COMMANDS: { readonly [verb: string]: Phrases } = {
   bulkImport: ['importing {count} jobs', 'an import of {count} jobs began'],
   deploy: ['the deploy', 'a deploy began'],
   failover: ['the failover', 'the database failed over'],
+};
+
+/** By slider: the start of a random fault. */
+const CHANCE_EVENTS: { readonly [sliderId: string]: string } = {
+  fails: '{} of the workers’ tries began to fail',
+  loss: 'the network began to lose {} of its messages',
 };
 
 const listAdded = (value: Json | undefined, before: Json | undefined): readonly number[] =>
@@ -94,10 +104,11 @@ function getSettingPhrases(replays: Replays, action: Action, entry: ScenarioEntr
     const view = replays.viewBefore(action.atMicros);
     const [from, to] = [slider.readSetting!(before), value!];
     const name = `the ${slider.isCapacity ? 'number of ' : ''}${uncapitalize(slider.label)}`;
-    const range = `from ${slider.format(from, view)} to ${slider.format(to, view)}`;
+    const event = `${name} ${to > from ? 'rose' : 'fell'} from ${slider.format(from, view)} to ${slider.format(to, view)}`;
     return [
       `${to > from ? 'raising' : 'lowering'} ${name} to ${slider.format(to, view)}`,
-      `${name} ${to > from ? 'rose' : 'fell'} ${range}`,
+      event,
+      (from === 0 && CHANCE_EVENTS[slider.id]?.replace('{}', slider.format(to, view))) || event,
     ];
   }
   const parameter = world.parameters.find(({ name }) => name === entry.parameter)!;

@@ -3,7 +3,7 @@ import { capitalize } from '#common/utils/text.ts';
 import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { formatOutcome } from '#worlds/common/picture/outcome.ts';
-import { getBriefEvent } from './actionPhrases.ts';
+import { getBriefEvent, nameFix } from './actionPhrases.ts';
 import type { Action } from './actions.ts';
 import { helps } from './effects.ts';
 import { getChartTitle } from './figurePhrases.ts';
@@ -37,9 +37,7 @@ export function drawChart(replays: Replays, findings: HarmFindings | PreventionF
     const { replay, fixed, label, cost } = counterpart;
     lines.push(toLine(replay === fixed ? 'withFix' : 'withoutFix', label, replay));
     if (cost && hasSameUnit(cost.outcome, outcome))
-      lines.push(
-        toLine('cost', `the fix’s cost: ${getChartTitle(replays, cost.outcome).toLowerCase()}`, fixed, cost.outcome),
-      );
+      lines.push(toLine('cost', `cost: ${getChartTitle(replays, cost.outcome).toLowerCase()}`, fixed, cost.outcome));
   }
   const title = getChartTitle(replays, outcome);
   const marks = listMarks(replays, findings);
@@ -59,7 +57,7 @@ function listMarks(replays: Replays, findings: HarmFindings | PreventionFindings
   const toMark = (kind: ChartMark['kind'], action: Action): ChartMark => ({
     kind,
     atMicros: action.atMicros,
-    label: kind === 'fix' ? 'the fix was added' : getBriefEvent(replays, action),
+    label: kind === 'fix' && action.row ? `${nameFix(replays, action)} came on` : getBriefEvent(replays, action),
   });
   const causes: readonly Action[] = findings.cause.actions;
   const fixes =

@@ -13,7 +13,7 @@ import { compareReplays } from './bars.ts';
 import { askWhy, type Case, traceCase } from './caseSteps.ts';
 import { drawChart } from './chart.ts';
 import { getChartTitle } from './figurePhrases.ts';
-import { type Findings, investigate, isFailover } from './findings.ts';
+import { type Findings, investigate, isFailover, isMitigated } from './findings.ts';
 import { isLevel } from './harms.ts';
 import { describeHelp } from './help.ts';
 import { listHiddenParts } from './parts.ts';
@@ -135,6 +135,7 @@ function getQuestion(replays: Replays, { kind, outcome }: Findings, example: Cas
 
 function getKind(replays: Replays, findings: Findings): Story['kind'] {
   if (findings.kind === 'harm' && isFailover(replays, findings)) return 'failover';
+  if (findings.kind === 'harm' && isMitigated(findings)) return 'mitigation';
   if (findings.kind !== 'survival') return findings.kind;
   if (findings.violation) return 'violation';
   if (findings.faults.length === 0) return 'calm';
@@ -150,6 +151,7 @@ function findStill(
 ): Still {
   const subject = steps.flatMap((step) => (step.kind === 'action' ? step.subject : [])).join(' ');
   if (findings.kind === 'survival') return { atMicros: findings.violation?.atMicros ?? replays.endMicros, subject };
+  if (findings.kind === 'harm' && isFailover(replays, findings)) return { atMicros: replays.endMicros, subject };
   const { outcome } = findings;
   const { peakMicros, series, amount } = replays.measure(outcome, replays.actual);
   if (findings.kind === 'prevention') return steps.findLast(({ kind }) => kind === 'fix' || kind === 'survival')!;

@@ -39,6 +39,8 @@ export type FixPair = { readonly fixed: Replay; readonly unfixed: Replay; readon
 export const helps = ({ verdict }: { readonly verdict: FixVerdict }): boolean =>
   verdict === 'prevented' || verdict === 'improved';
 
+export const removesMost = ({ evidence }: FixEffect): boolean => 2 * evidence.amount < evidence.other;
+
 /** A fix for a harm's cause is also meant for the harm, if the run has that cause. */
 export function isAimedAt(replays: Replays, aims: FixAims | undefined, { id, causeId }: Outcome): boolean {
   const cause = replays.run.playground.outcomes.find((outcome) => outcome.id === causeId);

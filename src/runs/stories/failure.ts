@@ -8,7 +8,7 @@ import { type ApplicableFix, listStandardFixes } from '../analysis/fixes/standar
 import { getHarms, type RunSummary } from '../analysis/fixes/summary.ts';
 import type { Action } from './actions.ts';
 import type { CauseFindings } from './causes.ts';
-import { type FixEffect, helps, judgeFix } from './effects.ts';
+import { type FixEffect, helps, judgeFix, removesMost } from './effects.ts';
 import { isLevel, isTrouble } from './harms.ts';
 import { findHarmWords } from './plainWords.ts';
 import type { Replay, Replays } from './replays.ts';
@@ -67,8 +67,6 @@ export function findPreventedFailure(
   const suspects = listSuspects(replays, outcome, causes, fixes);
   return suspects.find(({ match }) => match.fixes?.some((fix) => fix && fixIds.includes(fix.id))) ?? suspects[0];
 }
-
-const removesMost = ({ evidence }: Cure): boolean => 2 * evidence.amount < evidence.other;
 
 function tryStandardFixes(replays: Replays, outcome: Outcome, suspect: Suspect): FailureFindings {
   const { world, scenario, playground } = replays.run;

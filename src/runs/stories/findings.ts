@@ -7,7 +7,7 @@ import { WEIGHTS } from '../playback/scoreboard.ts';
 import type { Action } from './actions.ts';
 import { type Attempt, listAttempts, listRepairsThatMatter } from './attempts.ts';
 import { type Cause, type CauseFindings, findCause, listBystanders } from './causes.ts';
-import { helps } from './effects.ts';
+import { helps, removesMost } from './effects.ts';
 import { type FailureFindings, findFailure, findPreventedFailure, type Suspect } from './failure.ts';
 import {
   hasMoreAhead,
@@ -76,6 +76,12 @@ const MIN_SPARE_COUNT = 30;
 export function investigate(replays: Replays, outcomeId?: string): Findings {
   const findings = investigateSubject(replays, outcomeId);
   return { ...findings, violation: findViolation(replays, findings), otherCause: findOtherCause(replays, findings) };
+}
+
+/** Whether the run's own fix has ended a counted harm, and spared it most of its cases. */
+export function isMitigated({ outcome, attempts: [attempt], continues }: HarmFindings): boolean {
+  if (attempt === undefined || isLevel(outcome) || continues !== false) return false;
+  return attempt.horizon === 'total' && helps(attempt) && removesMost(attempt);
 }
 
 /** Whether all that happened was one normal change of leader. */

@@ -2,6 +2,7 @@ import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { Micros } from '#engine/simulation/kernel/types.ts';
 import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { isFelt, WEIGHTS } from '../playback/scoreboard.ts';
+import { findHarmWords } from './plainWords.ts';
 import type { LookAhead, Replay, Replays } from './replays.ts';
 
 /** A meter's total or peak in one replay. */
@@ -32,6 +33,12 @@ export const isTrouble = ({ limit = 1 }: Outcome, amount: number): boolean => am
 export function getSeverity({ outcome: { kind, limit, step = 1 }, amount }: MeasuredHarm): number {
   const steps = limit === undefined ? amount / step : LEVEL_WEIGHT * (1 + (amount - limit) / step);
   return Math.max(WEIGHTS[kind], WEIGHTS.waiting) * steps;
+}
+
+/** Whether a harm may only count the jobs of another once more, as the timeouts of lost jobs do. */
+export function isEcho({ run }: Replays, { outcome, amount }: MeasuredHarm, others: readonly MeasuredHarm[]): boolean {
+  const source = others.find((other) => other.outcome.id === findHarmWords(run, outcome)?.follows);
+  return source !== undefined && amount <= source.amount;
 }
 
 /** The worst other count, and a backlog that was high or is still there at the end. A wait says nothing new beside a backlog. */

@@ -14,6 +14,7 @@ import { helps } from './effects.ts';
 import type { Cure, Suspect } from './failure.ts';
 import { describeAmount, joinSentences, nameHarm, tellHarm } from './figurePhrases.ts';
 import { type Findings, type HarmFindings, isFailover } from './findings.ts';
+import { isLevel, isTrouble } from './harms.ts';
 import type { Replays } from './replays.ts';
 
 /* The first screen's *What helps*: what the fix does, its usual name, its measured result and its cost. */
@@ -82,7 +83,7 @@ function describeAttempt(replays: Replays, { outcome, failure }: HarmFindings, a
     total: `Without that, ${tellHarm(replays, outcome, evidence.other)}.`,
     end: describeEnd(replays, evidence),
     ahead: describeAhead(replays, evidence),
-    repaired: describeRepaired(evidence),
+    repaired: describeRepaired(replays, evidence),
   };
   return joinSentences(introduceApplied(replays, [action], failure), results[horizon], describeCost(replays, cost))!;
 }
@@ -96,25 +97,29 @@ function describeCure(replays: Replays, cure: Cure): string {
 /** The figure is always that of the story's period. One from beyond it is an extra. */
 function describeResult(replays: Replays, { replay, horizon, evidence }: Cure): string {
   const { outcome } = evidence;
-  const { amount } = replays.measure(outcome, replay);
+  const { amount, end } = replays.measure(outcome, replay);
   const isSmaller = amount < replays.measure(outcome, replays.actual).amount;
   const result = `With that, ${tellHarm(replays, outcome, amount, isSmaller && horizon !== 'ahead' && horizon !== 'end')}`;
-  if (horizon === 'total') return `${result}.`;
+  const stillGrows = isLevel(outcome) && isTrouble(outcome, end) && end === amount;
+  if (horizon === 'total') return `${result}${stillGrows ? ', so it isn’t enough on its own' : ''}.`;
   if (horizon === 'end') return `${result} too. ${describeEnd(replays, evidence)}`;
-  return `${result} so far. ${horizon === 'ahead' ? describeAhead(replays, evidence) : describeRepaired(evidence)}`;
+  const extra = (horizon === 'ahead' ? describeAhead : describeRepaired)(replays, evidence);
+  return `${result} by ${formatMoment(replays.endMicros)}. ${extra}`;
 }
 
-const contrast = ({ outcome, amount, other }: Difference): string =>
-  `${amount === 0 ? 'none' : formatOutcome(outcome, amount)} instead of ${formatOutcome(outcome, other)}`;
+const contrast = (replays: Replays, { outcome, amount, other }: Difference): string =>
+  amount === 0
+    ? tellHarm(replays, outcome, 0)
+    : `${tellHarm(replays, outcome, amount)} instead of ${formatOutcome(outcome, other)}`;
 
 const describeEnd = ({ isOngoing }: Replays, { outcome, amount, other }: Difference): string =>
   `The run ${isOngoing ? 'now has' : 'ends with'} ${describeAmount(outcome, amount)} instead of ${formatOutcome(outcome, other)}.`;
 
-const describeAhead = ({ aheadMicros }: Replays, evidence: Difference): string =>
-  `Another ${formatMoment(aheadMicros)} later, it’s ${contrast(evidence)}.`;
+const describeAhead = (replays: Replays, evidence: Difference): string =>
+  `In a longer replay, ${contrast(replays, evidence)}.`;
 
-const describeRepaired = (evidence: Difference): string =>
-  `If the fault ends there, it’s ${contrast(evidence)} in all.`;
+const describeRepaired = (replays: Replays, evidence: Difference): string =>
+  `In a longer replay in which the fault ends, ${contrast(replays, evidence)}.`;
 
 function describeCost(replays: Replays, cost: Difference | undefined): string | undefined {
   if (cost === undefined) return undefined;

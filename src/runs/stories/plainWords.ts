@@ -12,6 +12,8 @@ type HarmWords = {
   readonly none?: string;
   /** What `{}` counts, if not jobs. */
   readonly noun?: string;
+  /** A harm whose cases end up on this meter too. */
+  readonly follows?: string;
   /** The catalogue's harms whose failures can explain it, if not the one with the meter's id. */
   readonly harmIds?: readonly string[];
 };
@@ -66,6 +68,7 @@ const WORDS: ByWorld<WorldWords> = {
         title: 'Jobs that timed out',
         event: 'clients gave up waiting for {}',
         none: 'no client gave up waiting',
+        follows: 'lost',
       },
       failures: { title: 'Failed attempts', event: '{} failed', noun: 'attempt' },
       lost: LOST,
@@ -84,7 +87,7 @@ const WORDS: ByWorld<WorldWords> = {
       jobsLost: LOST,
       staleWritesAccepted: {
         title: 'Outdated writes',
-        event: 'an old leader saved {}',
+        event: 'a replaced leader still saved {}',
         none: 'no outdated write was saved',
         noun: 'outdated write',
       },
@@ -98,13 +101,12 @@ const WORDS: ByWorld<WorldWords> = {
     },
     setups: {
       'sandbox-leader': {
-        system: 'There are several coordinators, but only one, the leader, assigns jobs to the workers.',
+        system: 'One of several coordinators, the leader, assigns jobs and writes each one to storage.',
       },
     },
     parts: {
       'lock-service': 'A lock service decides which coordinator is the leader, and only the leader assigns jobs.',
       broker: 'One of several coordinators, the leader, takes jobs from a queue and hands them to workers.',
-      storage: 'One of several coordinators, the leader, assigns jobs and notes each one in storage.',
     },
   },
   'replicated-queue': {

@@ -84,7 +84,7 @@ export type SecondAct = {
 
 /** A story as plain data, so that a worker can draft it. */
 export type Story = {
-  readonly kind: 'harm' | 'violation' | 'prevention' | 'failover' | 'slowdown' | 'survival' | 'calm';
+  readonly kind: 'harm' | 'mitigation' | 'violation' | 'prevention' | 'failover' | 'slowdown' | 'survival' | 'calm';
   /** The meter that the story is about. */
   readonly outcomeId: string;
   readonly headline: string;
@@ -120,4 +120,7 @@ export type Story = {
   readonly actions: readonly string[];
 };
 
-export const isGoodNews = ({ kind }: Story): boolean => ['prevention', 'failover', 'survival', 'calm'].includes(kind);
+export const isUnharmed = ({ kind }: Story): boolean => kind === 'prevention' || kind === 'survival' || kind === 'calm';
+
+export const isGoodNews = (story: Story): boolean =>
+  isUnharmed(story) || story.kind === 'failover' || story.kind === 'mitigation';

@@ -5,7 +5,16 @@ import { WEIGHTS } from '../playback/scoreboard.ts';
 import type { Action } from './actions.ts';
 import { findCause } from './causes.ts';
 import { isAimedAt, judgeFix } from './effects.ts';
-import { getSeverity, isGrave, isHarm, isLevel, isTrouble, type MeasuredHarm, respondsToCapacity } from './harms.ts';
+import {
+  getSeverity,
+  isEcho,
+  isGrave,
+  isHarm,
+  isLevel,
+  isTrouble,
+  type MeasuredHarm,
+  respondsToCapacity,
+} from './harms.ts';
 import type { Replay, Replays } from './replays.ts';
 
 /** A harm that only `replay` has, which is the run without these fixes. */
@@ -24,11 +33,13 @@ const TRADE_OFF_FACTOR = 0.01;
 export function selectSubject(replays: Replays, askedId: string | undefined) {
   const isAsked = ({ id }: Outcome) => id === askedId;
   const isAskedCount = (outcome: Outcome) => isAsked(outcome) && outcome.kind === 'internal' && !isLevel(outcome);
-  const weigh = (harm: MeasuredHarm) =>
-    isAsked(harm.outcome) ? Number.MAX_VALUE : getSeverity(harm) * getInterest(replays, harm.outcome);
   const measured = replays.run.playground.outcomes
     .filter((outcome) => isHarm(outcome) || isAskedCount(outcome))
     .map((outcome) => ({ outcome, amount: replays.measure(outcome, replays.actual).amount }));
+  function weigh(harm: MeasuredHarm): number {
+    if (isAsked(harm.outcome)) return Number.MAX_VALUE;
+    return isEcho(replays, harm, measured) ? 0 : getSeverity(harm) * getInterest(replays, harm.outcome);
+  }
   const harms = measured
     .filter(({ outcome, amount }) => isTrouble(outcome, amount))
     .sort((a, b) => weigh(b) - weigh(a));

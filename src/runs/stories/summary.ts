@@ -12,10 +12,11 @@ import {
   type Findings,
   type HarmFindings,
   isFailover,
+  isMitigated,
   type PreventionFindings,
   type SurvivalFindings,
 } from './findings.ts';
-import { getSeverity, isGrave, isTrouble, type MeasuredHarm } from './harms.ts';
+import { getSeverity, isEcho, isGrave, isTrouble, type MeasuredHarm } from './harms.ts';
 import type { Replays } from './replays.ts';
 import type { Story } from './story.ts';
 import { explainSurvival } from './survival.ts';
@@ -68,10 +69,13 @@ function summarizeHarm(replays: Replays, findings: HarmFindings): Summary {
       why,
     };
   }
-  const emphasis = tellHarm(replays, outcome, amount);
+  const isLimited = isMitigated(findings);
+  const emphasis = tellHarm(replays, outcome, amount, isLimited);
   return {
-    headline: writeHeadline(replays, cause.actions, 'and', emphasis),
-    emphasis: cause.actions.length > 0 ? emphasis : capitalize(emphasis),
+    headline: isLimited
+      ? writeHeadline(replays, cause.actions, 'but', `thanks to a fix, ${emphasis}`)
+      : writeHeadline(replays, cause.actions, 'and', emphasis),
+    emphasis: cause.actions.length > 0 || isLimited ? emphasis : capitalize(emphasis),
     detail: joinSentences(
       describeBaseline(replays, findings),
       hasRecovered && !violation && 'The system recovered, and nothing was lost.',
@@ -109,7 +113,9 @@ function describeOtherHarms(replays: Replays, findings: Findings, told: Measured
   const cost = findings.kind === 'harm' ? findings.attempts.find(helps)?.cost : undefined;
   const others = otherHarms.filter((harm) => harm !== caused && harm.outcome !== cost?.outcome);
   const tell = ({ outcome, amount }: MeasuredHarm) => tellHarm(replays, outcome, amount);
-  const rest = others.filter((harm) => told === undefined || isAsBad(harm, told)).map(tell);
+  const rest = others
+    .filter((harm) => told === undefined || (isAsBad(harm, told) && !isEcho(replays, harm, [told])))
+    .map(tell);
   return joinSentences(
     caused && `Separately, ${events!.join(', ')}, and ${tell(caused)}.`,
     rest.length > 0 && `${told ? 'Also' : 'Still'}, ${rest.join(', and ')}.`,

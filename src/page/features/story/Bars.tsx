@@ -1,6 +1,6 @@
 import { type CSSProperties, type ReactNode, useId } from 'react';
 import { maxOf } from '#common/utils/math.ts';
-import { type FixTrial, isGoodNews, type Story } from '#runs/stories/story.ts';
+import { type FixTrial, isUnharmed, type Story } from '#runs/stories/story.ts';
 import { cx } from '../../ui/index.ts';
 import { keepNumbersAttached } from '../screens/screenParts.ts';
 import styles from './Bars.module.css';
@@ -20,7 +20,7 @@ export function Bars({ story, isCompact, renderActions }: Props) {
   const max = maxOf([1, ...bars.map(({ amount }) => amount)]);
   return (
     <>
-      <ul className={cx(styles.bars, isCompact && styles.compact)} data-unharmed={isGoodNews(story) || undefined}>
+      <ul className={cx(styles.bars, isCompact && styles.compact)} data-unharmed={isUnharmed(story) || undefined}>
         {bars.map((bar, index) => (
           <li key={index} data-bar={bar.kind}>
             <span id={`${id}-${index}`}>{keepNumbersAttached(bar.label)}</span>{' '}

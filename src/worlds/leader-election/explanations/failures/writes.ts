@@ -96,7 +96,7 @@ export const zombieLeader: LeaderElectionFailure = {
       : 'Storage doesn’t check fencing tokens.';
     const mechanism =
       fault?.command.do === 'pause' && fault.addresses.includes(write.data.from)
-        ? 'A frozen leader doesn’t notice that it’s being replaced. It woke up and finished a write that it had begun.'
+        ? 'While the leader was frozen, another took over. The old one woke up, still believed that it led, and finished a write.'
         : 'A leader was replaced, but one of its writes reached storage only after that.';
     const outcome = isAboutDuplicates
       ? 'Storage accepted it, so a job was assigned and done twice.'

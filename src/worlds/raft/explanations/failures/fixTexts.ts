@@ -43,7 +43,7 @@ export const fixTexts = {
     term: 'idempotency key',
     soThat: 'the servers recognise a repeat and carry it out only once',
     price:
-      'During an outage, clients wait instead of failing. The receiver must store each key in the same write as its effect, and keep it as long as a client may retry.',
+      'The servers have to remember the ids. The receiver must store each key in the same write as its effect, and keep it as long as a client may retry. During an outage, clients wait instead of failing.',
     recipe: 'idempotency-key',
     shows: ['Idempotency-Key', 'ON CONFLICT (idempotency_key)'],
   },

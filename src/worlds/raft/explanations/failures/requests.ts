@@ -161,7 +161,7 @@ export const noRetry: RaftFailure = {
     const leaderless = unknowns.filter((entry) => getLeaderAt(run, getEntryMs(entry)) === undefined);
     return {
       cause: `“Retries” is “At-most-once”, so a client gives up after ${formatMs(run.setting('clientTimeoutMs', unknown.id))} without an answer, or when its leader steps down. It can’t know whether the request was applied.`,
-      explanation: `${2 * leaderless.length > unknowns.length ? 'While the servers had no leader, nobody could confirm a request.' : 'A client that gets no answer can’t tell whether its request was carried out.'} Sending it again might run it twice, so a client here tries only once and then gives up.`,
+      explanation: `${2 * leaderless.length > unknowns.length ? 'While the servers had no leader, nobody could confirm a request.' : 'Some requests got no answer in time, perhaps after they had been carried out.'} Sending them again might run them twice, so the clients here try only once and then give up.`,
       fixes: [
         {
           id: 'idempotency-key',

@@ -328,7 +328,7 @@ export const consumerLag: StreamsFailure = {
       explanation:
         load < memberCount
           ? `Each consumer has its own share of the stream, and no other can help with it. The share of ${run.name(busiest.consumer)} brought more records than it could process, so they piled up.`
-          : `A record arrived every ${formatMs(SECOND_MS / parameters.arrivalRatePerSecond)}, and a consumer needs ${formatMs(getCostMs(parameters))} for each. That was too much for ${formatCounted(memberCount, missing > 0 ? 'working consumer' : 'consumer')}, so records piled up.`,
+          : `Records arrived faster than ${formatCounted(memberCount, missing > 0 ? 'working consumer' : 'consumer')} could process them. Nothing slows the arrivals down, so the rest piled up.`,
       fixes: withReversibleFirst(fix, parameters),
       advice: plan.consumers >= MAX_CONSUMERS ? FASTER_HANDLER : undefined,
       expectedDelayMs,

@@ -26,7 +26,9 @@ export function tellHarm({ run }: Replays, outcome: Outcome, amount: number, isS
   const { event, none, noun = 'job' } = words;
   if (amount === 0 && none) return none;
   const figure = outcome.unit ? formatOutcome(outcome, amount) : formatCounted(amount, noun);
-  const subject = amount === 0 ? `no ${noun}s` : `${isSmall && !isLevel(outcome) ? 'only ' : ''}${figure}`;
+  const isBacklog = isLevel(outcome) && outcome.unit === undefined;
+  const [usual, small] = isBacklog ? ['up to ', 'at most '] : ['', 'only '];
+  const subject = amount === 0 ? `no ${noun}s` : `${isSmall ? small : usual}${figure}`;
   return event.replace('{}', subject).replace('{were}', amount === 1 ? 'was' : 'were');
 }
 

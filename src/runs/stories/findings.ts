@@ -1,7 +1,7 @@
 import { greatest } from 'd3-array';
 import type { RecordedViolation } from '#engine/narration/runHistory.ts';
 import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
-import type { Outcome } from '#worlds/common/picture/outcome.ts';
+import { LEADERS, type Outcome } from '#worlds/common/picture/outcome.ts';
 import { isClearlySmaller } from '../forks/comparison.ts';
 import { WEIGHTS } from '../playback/scoreboard.ts';
 import type { Action } from './actions.ts';
@@ -156,9 +156,10 @@ function investigateSurvival(replays: Replays): SurvivalFindings {
   };
 }
 
-/** Whether the downtime has ended, was the only counted harm, and has left no trouble behind. */
+/** Whether the downtime has ended, was the only counted harm, and has left no trouble or second leader behind. */
 function isAllOver(replays: Replays, downtime: Outcome, ahead: LookAhead): boolean {
-  return replays.run.playground.outcomes.filter(isHarm).every((harm) => {
+  const isWatched = (outcome: Outcome) => isHarm(outcome) || outcome.id === LEADERS.id;
+  return replays.run.playground.outcomes.filter(isWatched).every((harm) => {
     const { amount, end } = replays.measure(harm, replays.actual);
     const isClear = isLevel(harm) ? !isTrouble(harm, end) : harm === downtime || amount === 0;
     return isClear && !hasMoreAhead(replays, harm, replays.actual, ahead);

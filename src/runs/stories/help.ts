@@ -98,13 +98,13 @@ function describeCure(replays: Replays, cure: Cure): string {
 function describeResult(replays: Replays, { replay, horizon, evidence }: Cure): string {
   const { outcome } = evidence;
   const { amount, end } = replays.measure(outcome, replay);
-  const isSmaller = amount < replays.measure(outcome, replays.actual).amount;
-  const result = `With that, ${tellHarm(replays, outcome, amount, isSmaller && horizon !== 'ahead' && horizon !== 'end')}`;
   const stillGrows = isLevel(outcome) && isTrouble(outcome, end) && end === amount;
+  const isSmall = !stillGrows && (horizon === 'total' || horizon === 'repaired');
+  const result = `With that, ${tellHarm(replays, outcome, amount, isSmall)}`;
   if (horizon === 'total') return `${result}${stillGrows ? ', so it isn’t enough on its own' : ''}.`;
   if (horizon === 'end') return `${result} too. ${describeEnd(replays, evidence)}`;
   const extra = (horizon === 'ahead' ? describeAhead : describeRepaired)(replays, evidence);
-  return `${result} by ${formatMoment(replays.endMicros)}. ${extra}`;
+  return `${result} during this run. ${extra}`;
 }
 
 const contrast = (replays: Replays, { outcome, amount, other }: Difference): string =>

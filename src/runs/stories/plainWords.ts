@@ -30,7 +30,7 @@ type WorldWords = {
 const LOST = { title: 'Lost jobs', event: '{} {were} lost' };
 const DONE_TWICE = { title: 'Jobs done twice', event: '{} {were} done twice', none: 'no job took effect twice' };
 const GIVEN_UP = { title: 'Jobs given up', event: 'workers gave up on {}', none: 'no job was given up' };
-const BACKLOG = { title: 'Unfinished jobs', event: 'up to {} {were} waiting', none: 'no work piled up' };
+const BACKLOG = { title: 'Unfinished jobs', event: '{} {were} waiting', none: 'no work piled up' };
 const WAIT = { title: 'Longest wait', event: 'the longest wait reached {}', none: 'waits stayed short' };
 const DOWNTIME = {
   title: 'Time without a leader',
@@ -123,6 +123,7 @@ const WORDS: ByWorld<WorldWords> = {
       operationsUnknown: {
         title: 'Unanswered requests',
         event: '{} went unanswered',
+
         none: 'no request was given up',
         noun: 'request',
       },

@@ -54,13 +54,11 @@ function findReason(replays: Replays, findings: SurvivalFindings, fault: Action)
         ? 'Some attempts failed, but no job ran out of tries.'
         : 'No attempt happened to fail.',
     };
-  const leader =
-    hitKind === 'server' || hitKind === 'coordinator' || !hitKind ? explainLeader(replays, fault) : undefined;
+  const leader = explainLeader(replays, fault);
   if (leader) return leader;
   if (findings.harmAhead) return { text: 'The run ended before that could hold up much work.' };
   if (losesMessages) return { text: 'The lost messages were sent again, or weren’t needed.' };
-  if (delaysMessages) return { text: 'Each job took longer, but not so long that jobs piled up.' };
-  return hitKind ? { text: 'Little work had to wait for it, so the rest of the system could go on.' } : undefined;
+  return delaysMessages ? { text: 'Each job took longer, but not so long that jobs piled up.' } : undefined;
 }
 
 function explainSlowdown(replays: Replays, verb: string, hitsMessages: boolean): Reason {
@@ -100,7 +98,7 @@ function explainLeader(replays: Replays, fault: Action): Reason | undefined {
 
 function describeHold(view: WorldView, leader: string): string {
   const servers = getProcesses(view, 'server');
-  if (servers.length === 0) return 'so it could keep handing out jobs';
+  if (servers.length === 0) return 'so it could keep assigning jobs';
   const healthy = servers.filter(
     ({ address, status, slowFactor }) =>
       status === 'up' && slowFactor === 1 && areConnected(view.rules(), leader, address),

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '#engine/simulation/kernel/types.ts';
+import { readOption } from '#engine/simulation/scenarios/fixRows.ts';
+import { getParametersBefore } from '#runs/analysis/fixes/changes.ts';
 import { IS_FULL_SWEEP } from '../../support/fullSweep.ts';
 import { getPlayground, PlaygroundDriver, SETUP_IDS } from '../../support/playground/driver.ts';
 import { askStory, askWhatHelps, readCounterfactual, readScore } from '../forks/support.ts';
@@ -73,11 +74,12 @@ describe.each(SETUP_IDS)('%s', (preset) => {
       const { offers, lines } = askWhatHelps(unfixed, meter);
       const ahead = offers.flatMap(({ moves }) => moves.map(({ setting }) => setting?.option));
       const fromStart = ahead.includes(option) ? [] : askStory(unfixed, meter).cures;
-      const isSet = ({ parameter, value }: Command) =>
-        parameter !== undefined && option.values[String(parameter)] === value;
+      const row = fixes.find(({ id }) => id === rowId)!;
       const isCure = fromStart.some(
         ({ trial }) =>
-          trial!.rowId === rowId && trial!.script.filter(isSet).length === Object.keys(option.values).length,
+          trial &&
+          readOption(row, getParametersBefore({ ...unfixed.state.scenario, script: trial.script }, Infinity)) ===
+            option,
       );
       expect(ahead.includes(option) || isCure, [...lines, ...fromStart.map(({ label }) => label)].join('\n')).toBe(
         true,

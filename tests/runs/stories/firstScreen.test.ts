@@ -31,6 +31,24 @@ test('the chart of a run with a fix has the run without it, and the fix’s cost
   expect(secondAct).toBeUndefined();
 });
 
+test.each([
+  [
+    'a lost quorum is not blamed on clients that don’t retry',
+    'exactly-once&r=29&do=crash:server-1@1300,crash:server-2@1600&t=4000',
+    { failure: { id: 'no-quorum' } },
+  ],
+  [
+    'fencing that works is the news, and not the failover',
+    'leader&r=105&do=set:storageChecksTokens=true@8000.001,pause:leader;forMs=8000@11000.002&t=36000',
+    { kind: 'prevention' },
+  ],
+  [
+    'health checks that work are good news about the lost jobs',
+    'uneven&r=4&do=set:healthCheckMs=1000@7000,crash:worker-2@12000&t=32000',
+    { kind: 'mitigation', outcomeId: 'lost' },
+  ],
+])('%s', (_, keys, expected) => expect(draft(keys)).toMatchObject(expected));
+
 test('a run without a harm keeps its picture instead of a chart', () => {
   expect(draft('retries&r=7&do=crash:worker-2@7000&t=12000')).toMatchObject({
     kind: 'survival',

@@ -4,7 +4,7 @@ import cases from './troubleshootLinks.json' with { type: 'json' };
 
 /* The cases' pages are model-labelled. */
 
-it.each(cases.filter(({ pageId }) => pageId !== null))('$name leads to $pageId', ({ hash, pageId }) => {
+it.each(cases)('$name leads to $pageId', ({ hash, pageId }) => {
   expect(askStory(openLink(hash)).failure?.pageId).toBe(pageId);
 });
 

@@ -171,7 +171,7 @@ export const noSpareCapacity: DistributionFailure = {
     const mechanism =
       shortage.workerCount === 1
         ? 'There is only one worker, so no other could step in for it.'
-        : `Only ${shortage.workerCount - shortage.missingCount} of the ${shortage.workerCount} workers could still take jobs, which was too few to ever catch up.`;
+        : 'The workers that were left couldn’t finish jobs as fast as they arrived, so a backlog built up.';
     return {
       cause: describeShortage(shortage),
       explanation: `${mechanism} ${explainCongestion(harmId)}`,

@@ -7,7 +7,7 @@ import { log, power } from '#engine/simulation/kernel/mathematics.ts';
 import { areConnected } from '#engine/simulation/kernel/network.ts';
 import type { Params } from '../../model/parameters.ts';
 import { getLargerWindow } from './catchUps.ts';
-import { getPeriodAt } from './connectivity.ts';
+import { getPeriodAt, getQuorumLosses } from './connectivity.ts';
 import { AVAILABILITY_HARMS, describeFate, RESULT_HARMS, WAIT_HARMS } from './harmGroups.ts';
 import { getEndedTenures, getLeaderAt, getTenures } from './leadership.ts';
 import { procedures } from './procedures.ts';
@@ -158,10 +158,14 @@ export const noRetry: RaftFailure = {
       (entry) => entry.address === cutOff?.client && getEntryMs(entry) >= cutOff.fault.fromMs,
     ).length;
     if (cutOff?.fault.hasEnded === false && 2 * cutOffCount > unknowns.length) return undefined;
+    // And for servers that stay without a majority.
+    const quorumLoss = getQuorumLosses(run).find(({ toMs }) => toMs === run.endMs);
+    const quorumlessCount = unknowns.filter((entry) => getEntryMs(entry) >= (quorumLoss?.fromMs ?? Infinity)).length;
+    if (2 * quorumlessCount > unknowns.length) return undefined;
     const leaderless = unknowns.filter((entry) => getLeaderAt(run, getEntryMs(entry)) === undefined);
     return {
       cause: `“Retries” is “At-most-once”, so a client gives up after ${formatMs(run.setting('clientTimeoutMs', unknown.id))} without an answer, or when its leader steps down. It can’t know whether the request was applied.`,
-      explanation: `${2 * leaderless.length > unknowns.length ? 'While the servers had no leader, nobody could confirm a request.' : 'Some requests got no answer in time, perhaps after they had been carried out.'} Sending them again might run them twice, so the clients here try only once and then give up.`,
+      explanation: `${2 * leaderless.length > unknowns.length ? 'While the servers had no leader, nobody could confirm a request.' : 'Some requests got no answer in time, perhaps after they had been carried out.'} Sending a request again might run it twice, so the clients here try only once and then give up.`,
       fixes: [
         {
           id: 'idempotency-key',

@@ -167,7 +167,7 @@ export const backlog: SharedStateFailure = {
       cause:
         `${rate}, and takes ${formatMs(getCycleMs(peak))} with its statements. ` +
         `That is work for ${formatCounted(Math.ceil(load), noun)}, but there ${apps === 1 ? 'is only 1' : `are only ${apps}`}.`,
-      explanation: `A new job arrived every ${formatMs(SECOND_MS / peak.arrivalRatePerSecond)}, and each takes ${formatMs(getCycleMs(peak))} in all. That was too much for ${formatCounted(apps, noun)}, so jobs piled up.`,
+      explanation: `Each ${noun} does one job at a time. Jobs arrived faster than ${formatCounted(apps, noun)} could finish them, so they piled up.`,
       fixes: [addApps(capacityFor(load), run)],
       advice: `Run about ${formatCounted(capacityFor(load), noun)}, or make each job quicker.`,
     };

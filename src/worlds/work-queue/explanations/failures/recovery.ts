@@ -167,7 +167,8 @@ export const noSpareWorkers: WorkQueueFailure = {
     const { fault, workerCount, missingCount } = outage;
     return {
       cause: `${capitalize(fault.text)} left ${workerCount - missingCount} of ${workerCount} workers, and the jobs keep ${round1(load)} busy.`,
-      explanation: `Only ${workerCount - missingCount} of the ${workerCount} workers could still take jobs, which was too few to keep up. The extra jobs piled up in the queue, and had to wait.`,
+      explanation:
+        'The workers that were left couldn’t finish jobs as fast as they arrived. The extra jobs piled up in the queue, and had to wait.',
       fault,
       fixes: [addWorkers(run, load, missingCount)],
       expectedDelayMs: getRecoveryMs(run, fault),

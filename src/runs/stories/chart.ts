@@ -65,7 +65,8 @@ function listMarks(replays: Replays, findings: HarmFindings | PreventionFindings
   const repairs = findings.kind === 'harm' ? findings.repairs : [];
   const timedEnds = causes.flatMap(({ atMicros, entries }): ChartMark[] => {
     const endMicros = atMicros + msToMicros(Number(entries.at(-1)!.forMs));
-    return endMicros < replays.endMicros ? [{ kind: 'repair', atMicros: endMicros, label: 'that ended' }] : [];
+    const label = entries.at(-1)!.do === 'pause' ? 'it woke up' : 'it recovered';
+    return endMicros < replays.endMicros ? [{ kind: 'repair', atMicros: endMicros, label }] : [];
   });
   const [first, ...others] = causes.map((action) => toMark('fault', action));
   const marks = [

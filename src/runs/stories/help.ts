@@ -101,7 +101,9 @@ function describeResult(replays: Replays, { replay, horizon, evidence }: Cure): 
   const stillGrows = isLevel(outcome) && isTrouble(outcome, end) && end === amount;
   const isSmall = !stillGrows && (horizon === 'total' || horizon === 'repaired');
   const result = `With that, ${tellHarm(replays, outcome, amount, isSmall)}`;
-  if (horizon === 'total') return `${result}${stillGrows ? ', so it isn’t enough on its own' : ''}.`;
+  const isNormal = isLevel(outcome) && amount > 0 && !isTrouble(outcome, amount);
+  if (horizon === 'total' && stillGrows) return `${result}, so it isn’t enough on its own.`;
+  if (horizon === 'total') return `${result}${isNormal ? ', which is normal' : ''}.`;
   if (horizon === 'end') return `${result} too. ${describeEnd(replays, evidence)}`;
   const extra = (horizon === 'ahead' ? describeAhead : describeRepaired)(replays, evidence);
   return `${result} during this run. ${extra}`;

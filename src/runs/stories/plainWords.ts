@@ -28,9 +28,13 @@ type WorldWords = {
 };
 
 const LOST = { title: 'Lost jobs', event: '{} {were} lost' };
-const DONE_TWICE = { title: 'Jobs done twice', event: '{} {were} done twice', none: 'no job took effect twice' };
+const DONE_TWICE = {
+  title: 'Jobs that took effect twice',
+  event: '{} {were} done twice',
+  none: 'no job took effect twice',
+};
 const GIVEN_UP = { title: 'Jobs given up', event: 'workers gave up on {}', none: 'no job was given up' };
-const BACKLOG = { title: 'Unfinished jobs', event: '{} {were} waiting', none: 'no work piled up' };
+const BACKLOG = { title: 'Unfinished jobs', event: '{} {were} unfinished', none: 'no work piled up' };
 const WAIT = { title: 'Longest wait', event: 'the longest wait reached {}', none: 'waits stayed short' };
 const DOWNTIME = {
   title: 'Time without a leader',
@@ -164,11 +168,11 @@ const WORDS: ByWorld<WorldWords> = {
   },
   streams: {
     harms: {
-      lag: { ...BACKLOG, title: 'Records waiting', noun: 'record', harmIds: ['lag', 'longestWaitMs'] },
+      lag: { ...BACKLOG, title: 'Unfinished records', noun: 'record', harmIds: ['lag', 'longestWaitMs'] },
       deadLetters: { title: 'Records set aside', event: '{} {were} set aside', noun: 'record' },
       lost: { ...LOST, title: 'Lost records', noun: 'record' },
       duplicates: {
-        title: 'Records processed twice',
+        title: 'Records that took effect twice',
         event: '{} {were} processed twice',
         none: 'no record took effect twice',
         noun: 'record',

@@ -4,7 +4,7 @@ import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
 import { toKernelScript } from '#engine/simulation/scenarios/scenario.ts';
 import { formatOutcome } from '#worlds/common/picture/outcome.ts';
 import { WEIGHTS } from '../playback/scoreboard.ts';
-import { findEvents, hitsLeader, nameActions } from './actionPhrases.ts';
+import { findEvents, getBriefEvent, hitsLeader, nameActions } from './actionPhrases.ts';
 import type { Action } from './actions.ts';
 import { helps } from './effects.ts';
 import { describeAmount, formatOther, joinSentences, nameTrouble, tellHarm } from './figurePhrases.ts';
@@ -16,7 +16,7 @@ import {
   type PreventionFindings,
   type SurvivalFindings,
 } from './findings.ts';
-import { getSeverity, isEcho, isGrave, isTrouble, type MeasuredHarm } from './harms.ts';
+import { getSeverity, isDowntime, isEcho, isGrave, isTrouble, type MeasuredHarm } from './harms.ts';
 import type { Replays } from './replays.ts';
 import type { Story } from './story.ts';
 import { explainSurvival } from './survival.ts';
@@ -77,12 +77,28 @@ function summarizeHarm(replays: Replays, findings: HarmFindings): Summary {
       : writeHeadline(replays, cause.actions, 'and', emphasis),
     emphasis: cause.actions.length > 0 || isLimited ? emphasis : capitalize(emphasis),
     detail: joinSentences(
+      describeLastingGap(replays, findings),
       describeBaseline(replays, findings),
+      describeBystander(replays, findings),
       hasRecovered && !violation && 'The system recovered, and nothing was lost.',
       describeOtherHarms(replays, findings, { outcome, amount }),
     ),
     why,
   };
+}
+
+/** A duration alone would sound as if it were over. */
+function describeLastingGap(replays: Replays, { outcome }: HarmFindings): string | undefined {
+  const { series } = replays.measure(outcome, replays.actual);
+  if (!isDowntime(outcome) || series.at(-1) === series.at(-2)) return undefined;
+  return replays.isOngoing ? 'That’s still going on.' : 'That was still going on when the run ended.';
+}
+
+/** A reader who knows of a crash would miss it. */
+function describeBystander(replays: Replays, { cause, bystanders, otherCause }: HarmFindings): string | undefined {
+  const crashes = bystanders.filter(({ entries }) => entries.at(-1)!.do === 'crash');
+  if (cause.kind !== 'caused' || otherCause || crashes.length !== 1) return undefined;
+  return `${capitalize(getBriefEvent(replays, crashes[0]!))} too, but that hardly changed the result.`;
 }
 
 /** For a harm that the run would have had anyway, wholly or in part. */
@@ -130,7 +146,7 @@ function summarizePrevention(replays: Replays, findings: PreventionFindings): Su
     headline: writeHeadline(replays, cause.actions, 'but', emphasis),
     emphasis: cause.actions.length > 0 ? emphasis : capitalize(emphasis),
     detail: describeOtherHarms(replays, findings, undefined),
-    why: explanation && `The run had a fix. Here’s what happened in a replay without it. ${explanation}`,
+    why: explanation && `Without the fix, it would have gone like this. ${explanation}`,
   };
 }
 

@@ -30,11 +30,11 @@ test('there are 150 pages in ten groups, 24 of them without a simulation', () =>
   expect(failurePages.filter(({ run }) => !run.showsFailure)).toHaveLength(24);
 });
 
-test('51 entries lead to a page that exists, and 22 to a run', () => {
+test('51 entries lead to a page that exists, and 25 to a run', () => {
   const targets = Object.values(failureRedirects);
   const toPages = targets.filter((target) => pageIds.some((id) => target === `#/failures/${id}`));
   const toRuns = targets.filter((target) => target.startsWith('#/play?'));
-  expect([toPages.length, toRuns.length, targets.length]).toEqual([51, 22, 73]);
+  expect([toPages.length, toRuns.length, targets.length]).toEqual([51, 25, 76]);
 });
 
 test.each(failurePages)('$id is complete', ({ id, symptoms, confirm, confusedWith, fixes, errorTexts }) => {

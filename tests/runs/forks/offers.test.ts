@@ -212,8 +212,8 @@ describe('an offer’s cost', () => {
     ['includes a single case that a repair sets off', REPAIR, { twice: 1 }, /1 twice job/],
     ['leaves out a single case that is chance for a fix', fix('lost'), { refused: 1 }, undefined],
     ['is the caveat, if none was measured', withCaveat, {}, /It is slow/],
-    ['is the catalogue’s, if none was measured', listed(['fencing-token']), {}, /must check the token/],
-    ['is that of the fix that the move adds', listed(['step-down', 'fencing-token'], ['step-down']), {}, /the token/],
+    ['is the catalogue’s, if none was measured', listed(['fencing-token']), {}, /has to check its number/],
+    ['is that of the fix that the move adds', listed(['step-down', 'fencing-token'], ['step-down']), {}, /its number/],
     ['is the added capacity', WORKERS, {}, /more workers/],
   ])('%s', (_, made, values, expected) => {
     const tried = offer(made, values, LOSING);

@@ -159,7 +159,7 @@ export function StoryPlayer({ opened, stops, isEmbedded, siteMenu, renderByline,
   const title = (
     <>
       {!isEmbedded && siteMenu}
-      <h1>{isAuthored ? 'Story' : scenario.title.replace(/^Playground: /, '')}</h1>
+      <h1>Story</h1>
     </>
   );
   const edit = !isEmbedded && (

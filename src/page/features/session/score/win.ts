@@ -56,8 +56,11 @@ function judge(counterfactual: CounterfactualResult, { harm, isFresh }: Situatio
   const weighed = counted.filter(
     ({ outcome, isKnownCost }) => !(savesWork && isKnownCost && outcome.kind === 'waiting'),
   );
+  // Timeouts that have become rejections are no gain, but no loss either.
+  const isMilderFate = (harm: Outcome) =>
+    differences.some(({ outcome, movedTo }) => movedTo?.outcome === harm && WEIGHTS[harm.kind] < WEIGHTS[outcome.kind]);
   // A figure without a sentence, such as the number of workers, can be a cost but is no harm.
-  const losses = weighed.filter(({ outcome, gain }) => gain < 0 && outcome.describe);
+  const losses = weighed.filter(({ outcome, gain }) => gain < 0 && outcome.describe && !isMilderFate(outcome));
   const [worst] = losses.sort((a, b) => weigh(a) - weigh(b));
   // A fix that refuses work on purpose, as load shedding does, has its cost before its gain.
   const isFix = differences.some(({ isAim }) => isAim);

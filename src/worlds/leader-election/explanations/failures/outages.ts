@@ -94,7 +94,7 @@ export const lockServiceUnreachable: LeaderElectionFailure = {
       explanation:
         'Only the lock service can make a coordinator the leader, and only for a short turn. No coordinator got an answer from it, so nobody could lead or assign jobs.',
       fault,
-      advice: `Having no leader is safer than having two, so ${repair}. ${isDown ? REPLICATE_LOCK_SERVICE : ADD_SECOND_ROUTE}`,
+      advice: `Nobody can safely lead without it, so ${repair}. ${isDown ? REPLICATE_LOCK_SERVICE : ADD_SECOND_ROUTE}`,
       expectedDelayMs: getTotalMs(parts),
     };
   },

@@ -85,8 +85,8 @@ export const fixTexts = {
   'longer-election-timeout': {
     name: 'Raise the election timeout',
     phrase: 'Wait longer before calling an election',
-    term: 'election timeout',
-    soThat: 'a few late or lost messages don’t start one',
+    term: 'longer election timeout',
+    soThat: 'late messages and votes still arrive in time',
     steps:
       'Restart one member at a time, the leader last, and wait until each is healthy. Unseal each Vault server before you go on.',
     price:
@@ -151,7 +151,7 @@ export const fixTexts = {
   'shorter-timers': {
     name: 'Shorten the election timeout',
     phrase: 'Call an election sooner when the leader is silent',
-    term: 'election timeout',
+    term: 'shorter election timeout',
     steps:
       'Keep the timeout at ten round trips or more, and restart one member at a time. etcd refuses to start if it is less than five heartbeat intervals.',
     price:

@@ -238,7 +238,7 @@ function explainShortfall(period: ClusterPeriod): string {
   if (reached >= majority)
     return 'While servers are added or removed, a leader needs a majority of both the old and the new group. Nobody had both.';
   const left =
-    ['None of them was working', 'Each was down or on its own'][reached] ?? `Only ${reached} could work together`;
+    ['None of them was working', 'None had another to work with'][reached] ?? `Only ${reached} could work together`;
   return `A leader needs a majority, which is ${majority} of the ${voters.length} servers. ${left}, so nobody could lead.`;
 }
 
@@ -258,6 +258,6 @@ function getQuorumAdvice({ replacedVoters, period, initialFaults }: QuorumOutage
 function getSizeAdvice(voters: number): string {
   if (voters < 3) return 'Fewer than three servers survive no failure: run three or five, across three zones.';
   if (voters < 5)
-    return `With ${voters} servers, a second failure stops everything, so run three or five across three zones: five survive two failures.`;
+    return `With ${voters} servers, a second failure stops everything, whereas five survive two failures. Spread them across three zones.`;
   return 'Spread three or five across three zones, so that one outage can’t take a majority.';
 }

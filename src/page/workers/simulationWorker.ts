@@ -8,6 +8,7 @@ import { WORKER_LOAD_FAILURE } from '../ui/workerClient.ts';
 const HANDLERS = {
   analysis: () => import('#runs/analysis/browserWorker.ts'),
   story: () => import('#runs/stories/browserWorker.ts'),
+  incident: () => import('#runs/on-call/browserWorker.ts'),
   versions: () => import('#runs/grader/browserWorker.ts'),
   code: () => import('#runs/grader/codeWorker.ts'),
 };

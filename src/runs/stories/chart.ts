@@ -10,7 +10,7 @@ import { getChartTitle } from './figurePhrases.ts';
 import type { HarmFindings, PreventionFindings } from './findings.ts';
 import { isDowntime, isLevel, listGaps } from './harms.ts';
 import { nameCure } from './help.ts';
-import type { Replay, Replays } from './replays.ts';
+import type { Figures, Replays } from './replays.ts';
 import type { Chart, ChartLine, ChartMark } from './story.ts';
 
 const MAX_MARKS = 3;
@@ -23,30 +23,54 @@ function findCounterpart(replays: Replays, findings: HarmFindings | PreventionFi
   return cure && { ...cure, fixed: cure.replay, label: `with ${nameCure(replays, cure)}` };
 }
 
+/** A line before it's drawn. Its figures are at the chart's times. */
+export type Series = Pick<ChartLine, 'kind' | 'label'> & Pick<Figures, 'series' | 'amount'>;
+
 /** The harm over time, beside the same run with the fix or without it. */
-export function drawChart(replays: Replays, findings: HarmFindings | PreventionFindings): Chart {
+export function drawStoryChart(replays: Replays, findings: HarmFindings | PreventionFindings): Chart {
   const { outcome } = findings;
-  const counterpart = findCounterpart(replays, findings);
-  const toLine = (kind: ChartLine['kind'], label: string, replay: Replay, meter = outcome): ChartLine => {
-    const { series, amount } = replays.measure(meter, replay);
-    const gaps = isDowntime(meter) && { gaps: listGaps(replays.times, series) };
-    return { kind, label, values: series, figure: formatOutcome(meter, amount), ...gaps };
-  };
-  const lines = [toLine('actual', 'this run', replays.actual)];
-  if (counterpart) {
-    const { replay, fixed, label, cost } = counterpart;
-    lines.push(toLine(replay === fixed ? 'withFix' : 'withoutFix', label, replay));
-    if (cost && hasSameUnit(cost.outcome, outcome))
-      lines.push(toLine('cost', `cost: ${getChartTitle(replays, cost.outcome).toLowerCase()}`, fixed, cost.outcome));
-  }
-  const title = getChartTitle(replays, outcome);
+  const lines: Series[] = [{ kind: 'actual', label: 'this run', ...replays.measure(outcome, replays.actual) }];
   const marks = listMarks(replays, findings);
+  const counterpart = findCounterpart(replays, findings);
+  if (counterpart === undefined) return drawChart(replays, outcome, lines, marks);
+  const { replay, fixed, label, cost } = counterpart;
+  lines.push({ kind: replay === fixed ? 'withFix' : 'withoutFix', label, ...replays.measure(outcome, replay) });
+  return drawChart(
+    replays,
+    outcome,
+    lines,
+    marks,
+    cost && { ...replays.measure(cost.outcome, fixed), outcome: cost.outcome },
+  );
+}
+
+/** It draws the fix's `cost` only if that has the harm's unit. */
+export function drawChart(
+  source: Pick<Replays, 'run' | 'times'>,
+  outcome: Outcome,
+  harmLines: readonly Series[],
+  marks: readonly ChartMark[],
+  cost?: Pick<Figures, 'series' | 'amount'> & { readonly outcome: Outcome },
+): Chart {
+  const { times } = source;
+  const costLines: Series[] =
+    cost && hasSameUnit(cost.outcome, outcome)
+      ? [{ ...cost, kind: 'cost', label: `cost: ${getChartTitle(source, cost.outcome).toLowerCase()}` }]
+      : [];
+  const lines = [...harmLines, ...costLines].map(({ kind, label, series, amount }) => ({
+    kind,
+    label,
+    values: series,
+    figure: formatOutcome(outcome, amount),
+    ...(isDowntime(outcome) && { gaps: listGaps(times, series) }),
+  }));
+  const title = getChartTitle(source, outcome);
   const events = marks.map(({ atMicros, label }) => `At ${formatMoment(atMicros)}, ${label}.`);
   const figures = lines.map(
     ({ label, figure }) => `${capitalize(label)}: ${figure}${isLevel(outcome) ? ' at the peak' : ''}.`,
   );
-  const description = [`${title}, up to ${formatMoment(replays.endMicros)}.`, ...events, ...figures].join(' ');
-  return { title, shape: isLevel(outcome) ? 'level' : 'total', times: replays.times, lines, marks, description };
+  const description = [`${title}, up to ${formatMoment(times.at(-1)!)}.`, ...events, ...figures].join(' ');
+  return { title, times, lines, marks, description };
 }
 
 const hasSameUnit = (a: Outcome, b: Outcome): boolean =>

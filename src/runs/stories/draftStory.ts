@@ -11,7 +11,7 @@ import { type Action, listActions } from './actions.ts';
 import { describeFailedAttempt } from './attemptPhrases.ts';
 import { compareReplays } from './bars.ts';
 import { askWhy, type Case, traceCase } from './caseSteps.ts';
-import { drawChart } from './chart.ts';
+import { drawStoryChart } from './chart.ts';
 import { getChartTitle } from './figurePhrases.ts';
 import { type Findings, investigate, isFailover, isMitigated } from './findings.ts';
 import { isLevel } from './harms.ts';
@@ -51,7 +51,7 @@ export function tellStory(replays: Replays, findings: Findings): Story {
   const { headline, emphasis, detail, why } = summarize(replays, findings);
   const { title, bars, note } = compareReplays(replays, findings);
   const failure = findings.kind === 'survival' ? undefined : findings.failure;
-  const chart = findings.kind !== 'survival' && failure ? drawChart(replays, findings) : undefined;
+  const chart = findings.kind !== 'survival' && failure ? drawStoryChart(replays, findings) : undefined;
   // *Why?* has the run itself to try a fix on.
   const secondAct = replays.isOngoing ? undefined : planSecondAct(replays, findings);
   const reword = <Text extends string | undefined>(text: Text) => (text && applyTerms(world, text)) as Text;

@@ -20,7 +20,7 @@ export function describeHarm(outcome: Outcome, amount: number): string {
 }
 
 /** A harm as an event, in everyday words: "11 jobs were lost", or if it `isSmall`, "only 2 jobs were lost". */
-export function tellHarm({ run }: Replays, outcome: Outcome, amount: number, isSmall = false): string {
+export function tellHarm({ run }: Pick<Replays, 'run'>, outcome: Outcome, amount: number, isSmall = false): string {
   const words = findHarmWords(run, outcome);
   if (words === undefined) return `the run had ${describeHarm(outcome, amount)}`;
   const { event, none, noun = 'job' } = words;
@@ -32,7 +32,7 @@ export function tellHarm({ run }: Replays, outcome: Outcome, amount: number, isS
   return event.replace('{}', subject).replace('{were}', amount === 1 ? 'was' : 'were');
 }
 
-export const getChartTitle = ({ run }: Replays, outcome: Outcome): string =>
+export const getChartTitle = ({ run }: Pick<Replays, 'run'>, outcome: Outcome): string =>
   findHarmWords(run, outcome)?.title ?? getFigureTitle(outcome, false);
 
 /** A bare figure after one that has named the outcome. */

@@ -36,7 +36,7 @@ export function describeHelp(replays: Replays, findings: Findings): string | und
   return describeWithoutCure(replays, findings);
 }
 
-function getFixText({ run }: Replays, id: string): FixText {
+export function getFixText({ run }: Pick<Replays, 'run'>, id: string): FixText {
   const { fixTexts, procedures } = getExplanations(run.world.id);
   return fixTexts[id] ?? procedures[id]!;
 }

@@ -63,7 +63,6 @@ export type ChartMark = {
 /** One harm over time. The actual run's line comes first. */
 export type Chart = {
   readonly title: string;
-  readonly shape: 'total' | 'level';
   readonly times: readonly Micros[];
   readonly lines: readonly ChartLine[];
   readonly marks: readonly ChartMark[];

@@ -3,10 +3,10 @@ import { getSettingCommands, listOptions } from '#engine/simulation/scenarios/fi
 import { checkChange } from '#engine/simulation/scenarios/scriptValidation.ts';
 import { readSlider } from '#engine/simulation/scenarios/sliders.ts';
 import type { ScenarioEntry, World } from '#engine/simulation/scenarios/types.ts';
-import { getPressCommands } from '#page/features/session/pressCommands.ts';
 import { startRun } from '#runs/analysis/run.ts';
 import { type DareProgress, judge, openStage } from '#runs/dares/judge.ts';
 import { readMetrics } from '#runs/playback/metricSamples.ts';
+import { getPressCommands } from '#runs/playback/pressCommands.ts';
 import type { Dare } from '#worlds/common/picture/dare.ts';
 import type { Playground } from '#worlds/common/picture/playground.ts';
 import { getWorld } from '#worlds/registry/worlds.ts';

@@ -5,6 +5,7 @@ import { sortedJson } from '#engine/simulation/scenarios/json.ts';
 import type { SliderState } from '#engine/simulation/scenarios/sliders.ts';
 import { readSlider } from '#engine/simulation/scenarios/sliders.ts';
 import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
+import { getPressCommands } from '#runs/playback/pressCommands.ts';
 import type { SessionState } from '#runs/playback/types.ts';
 import type { Playground } from '#worlds/common/picture/playground.ts';
 import type { PlaygroundButton } from '#worlds/common/picture/setup.ts';
@@ -13,7 +14,6 @@ import { snap } from '../../ui/decimals.ts';
 import { describeParticipantAction } from '../controls/actionDescriptions.ts';
 import { findMoves } from '../controls/playgroundMoves.ts';
 import { isButtonShown } from '../session/actions.ts';
-import { getPressCommands } from '../session/pressCommands.ts';
 import { getNodeActions } from '../stage/menu/nodeActions.ts';
 import { getToolEffect } from '../stage/tools/tools.ts';
 

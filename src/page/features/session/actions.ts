@@ -1,12 +1,12 @@
 import type { Address, Command, Micros, WorldView } from '#engine/simulation/kernel/types.ts';
 import { getStageActions, isStep } from '#engine/simulation/scenarios/stageActions.ts';
 import type { StageAction } from '#engine/simulation/scenarios/types.ts';
+import { getPressCommands } from '#runs/playback/pressCommands.ts';
 import { afterSeek, type Session } from '#runs/playback/session.ts';
 import type { SessionState } from '#runs/playback/types.ts';
 import type { PlaygroundButton } from '#worlds/common/picture/setup.ts';
 import { isCodeAllowed } from '../../state/allowedCodeStore.ts';
 import { getPlayground } from '../../state/worldModules.ts';
-import { getPressCommands } from './pressCommands.ts';
 
 type PressAction = Extract<StageAction, { readonly kind: 'press' }>;
 

@@ -114,7 +114,7 @@ function Gaps({ chart: { lines }, toX }: PlotProps) {
           <b className={styles.figure} data-tone={gaps!.length > 0 ? 'bad' : 'good'}>
             {keepNumbersAttached(figure)}
           </b>
-          {lines.length > 1 && <span>{label}</span>}
+          {lines.length > 1 && <span className={styles.label}>{label}</span>}
         </div>
       ))}
     </div>

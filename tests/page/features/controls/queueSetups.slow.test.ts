@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import type { Json } from '#engine/simulation/kernel/types.ts';
 import { listOptions } from '#engine/simulation/scenarios/fixRows.ts';
 import { findHelpGesture, findPlaygroundGesture } from '#page/features/live/playgroundGestures.ts';
-import { getPressCommands } from '#page/features/session/pressCommands.ts';
 import { getNodeActions } from '#page/features/stage/menu/nodeActions.ts';
 import { getToolEffect } from '#page/features/stage/tools/tools.ts';
+import { getPressCommands } from '#runs/playback/pressCommands.ts';
 import { askWhatHelps, readCounterfactual, readScore } from '../../../runs/forks/support.ts';
 import { openPlayground, type PlaygroundDriver } from '../../../support/playground/driver.ts';
 

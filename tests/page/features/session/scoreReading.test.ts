@@ -196,13 +196,13 @@ describe('the win', () => {
     [
       'a gain with a cost',
       'limit=2@50',
-      limited(always({ refused: 3, done: 0.5 })),
+      limited(always({ refused: 3, done: 2.5 })),
       { kind: 'helped', gain: 'late', cost: 'refused' },
     ],
     [
       'more harm than good',
       'limit=2@50',
-      limited(always({ refused: 5, done: 0.5 })),
+      limited(always({ refused: 5, done: 2.5 })),
       { kind: 'hurt', gain: 'late', cost: 'refused' },
     ],
     [
@@ -236,9 +236,9 @@ describe('the win', () => {
   });
 
   it.each<[string, string, Formula, string]>([
-    ['the refusals that a fix is meant to make', 'limit=2@50', limited(always({ refused: 3, done: 0.5 })), 'open'],
+    ['the refusals that a fix is meant to make', 'limit=2@50', limited(always({ refused: 3, done: 2.5 })), 'open'],
     ['unintended refusals', 'limit=1@50', limited(always({ refused: 1 })), 'alarm'],
-    ['refusals that outweigh the gain', 'limit=2@50', limited(always({ refused: 5, done: 0.5 })), 'alarm'],
+    ['refusals that outweigh the gain', 'limit=2@50', limited(always({ refused: 5, done: 2.5 })), 'alarm'],
     ['a harm that goes on', 'limit=1@50', limited(always({ late: 1 })), 'alarm'],
   ])('with %s has the right tone', (_, script, formula, tone) => {
     expect(read(createFakeRun(script, formula))).toMatchObject({ tone, hasNews: tone === 'alarm' });

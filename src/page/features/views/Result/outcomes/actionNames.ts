@@ -7,7 +7,7 @@ import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
 import type { World } from '#engine/simulation/scenarios/types.ts';
 import type { PlaygroundRun } from '#runs/forks/playgroundRun.ts';
 import { getEntryMicros } from '#runs/playback/editableScenario.ts';
-import { getPressCommands } from '../../../session/pressCommands.ts';
+import { getPressCommands } from '#runs/playback/pressCommands.ts';
 
 /** One use of one control. */
 export type NamedAction = MarkedAction & { readonly commands: readonly Command[] };

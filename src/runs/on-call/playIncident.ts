@@ -1,0 +1,114 @@
+import { getFirstSentence, uncapitalize } from '#common/utils/text.ts';
+import type { OptionVerdict } from '#engine/curriculum/incident.ts';
+import type { NamedFailure } from '#engine/narration/fix.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
+import { formatOutcome } from '#worlds/common/picture/outcome.ts';
+import { decks } from '#worlds/registry/incidents.ts';
+import { describeFailure } from '../analysis/fixes/diagnose.ts';
+import { findCause } from '../stories/causes.ts';
+import { drawChart, type Series } from '../stories/chart.ts';
+import { openReplays } from '../stories/draftStory.ts';
+import { findFailure } from '../stories/failure.ts';
+import { getChartTitle } from '../stories/figurePhrases.ts';
+import { isLevel } from '../stories/harms.ts';
+import { getFixText } from '../stories/help.ts';
+import { getSystemSentence } from '../stories/plainWords.ts';
+import type { Chart } from '../stories/story.ts';
+import type { IncidentRun } from './incidentRun.ts';
+import type { Deal } from './shift.ts';
+import { playTries, readSeries, type Try } from './tries.ts';
+
+/** A figure at each of an incident's `times`, with the player's change and without it. */
+export type Counter = {
+  readonly title: string;
+  readonly figures: readonly string[];
+  readonly others: readonly string[];
+};
+
+export type PlayedOption = {
+  readonly verdict: OptionVerdict;
+  readonly sentence: string;
+  readonly scenario: Scenario;
+  readonly harm: Counter;
+  readonly cost: Counter | undefined;
+  /** When the counter turns green. */
+  readonly stopMicros: Micros | undefined;
+  /** For the debrief: its chart, its usual name and its cost in a real system. */
+  readonly chart: Chart;
+  readonly term: string | undefined;
+  readonly price: string | undefined;
+};
+
+/** An incident as plain data, so that a worker can play it. */
+export type PlayedIncident = {
+  readonly system: string;
+  /** The run in which nobody acts. */
+  readonly scenario: Scenario;
+  readonly times: readonly Micros[];
+  readonly alertMicros: Micros;
+  /** What the alert counts. */
+  readonly harm: Counter;
+  readonly options: { readonly [id: string]: PlayedOption };
+  /** The story's *Why*. */
+  readonly why: string | undefined;
+  readonly failure: NamedFailure | undefined;
+};
+
+export function playIncident({ incidentId, seed }: Deal): PlayedIncident {
+  const deck = Object.values(decks).find(({ incidents }) => incidents.some(({ id }) => id === incidentId))!;
+  const incident = deck.incidents.find(({ id }) => id === incidentId)!;
+  const { outcome, unattended, tries } = playTries(deck, incident, seed);
+  const { run } = unattended;
+  const times = run.samples.map(({ atMicros }) => atMicros);
+  const alertMicros = times[run.alertIndex]!;
+  const source = { run, times };
+  const count = (meter: Outcome, own: IncidentRun): Counter => {
+    const format = (of: IncidentRun) => readSeries(of, meter).map((figure) => formatOutcome(meter, figure));
+    return { title: getChartTitle(source, meter), figures: format(own), others: format(run) };
+  };
+  const toFigures = (series: readonly number[], meter = outcome) => ({
+    series,
+    amount: isLevel(meter) ? Math.max(...series.slice(run.alertIndex)) : series.at(-1)!,
+  });
+
+  function toOption({ id, remedy, run: own, series, stopIndex, cost }: Try): PlayedOption {
+    const [verdict, sentence] = incident.options[id]!;
+    const isChange = own !== run;
+    const lines: Series[] = [
+      { kind: 'actual', label: isChange ? 'with your change' : 'this run', ...toFigures(series) },
+    ];
+    if (isChange) lines.push({ kind: 'withoutFix', label: 'without it', ...toFigures(unattended.series) });
+    const marks = [
+      { kind: 'fault', atMicros: run.faultMicros, label: 'the trouble began' },
+      { kind: 'fix', atMicros: alertMicros, label: isChange ? 'your change' : 'the alert' },
+    ] as const;
+    const costFigures = cost && { outcome: cost.outcome, ...toFigures(readSeries(own, cost.outcome), cost.outcome) };
+    const text = remedy.fixId === undefined ? undefined : getFixText(source, remedy.fixId);
+    return {
+      verdict,
+      sentence,
+      scenario: own.scenario,
+      harm: count(outcome, own),
+      cost: cost && count(cost.outcome, own),
+      stopMicros: verdict === 'fixes' ? times[stopIndex!] : undefined,
+      chart: drawChart(source, outcome, lines, marks, costFigures),
+      term: text?.term,
+      price: text && uncapitalize(getFirstSentence(text.price).replaceAll('`', '')),
+    };
+  }
+
+  const replays = openReplays({ scenario: run.scenario, endMicros: times.at(-1)! });
+  const match = findFailure(replays, outcome, findCause(replays, outcome))?.match;
+  return {
+    system: incident.briefing ?? getSystemSentence(run, []),
+    scenario: run.scenario,
+    times,
+    alertMicros,
+    harm: count(outcome, run),
+    options: Object.fromEntries(tries.map((each) => [each.id, toOption(each)])),
+    why: match?.explanation,
+    failure: match && describeFailure(match, run),
+  };
+}

@@ -1,0 +1,65 @@
+import type { Checked } from '#engine/simulation/scenarios/types.ts';
+import { accept, describeValue, refuse } from '#engine/simulation/scenarios/validation.ts';
+import { areValidTries, type Deal, findListing, isSolved, type Tries } from './shift.ts';
+
+/*
+ * `#/on-call?beat=shed.health_least&shift=2_dead-worker.3_slow-worker.1`. `shift` has the number of incidents, and then
+ * each with its seed. `beat` has a challenger's tries. It comes first, so that a link that is cut short lacks an incident.
+ */
+
+const MAX_INCIDENTS = 10;
+
+/** A shift, and the tries of whoever sent it as a challenge. */
+export type LinkedShift = { readonly deals: readonly Deal[]; readonly rival?: Tries | undefined };
+
+export const formatShift = (deals: readonly Deal[]): string =>
+  [deals.length, ...deals.map(({ incidentId, seed }) => `${incidentId}.${seed}`)].join('_');
+
+export function writeShiftLink({ deals, rival }: LinkedShift): string {
+  const beat = rival && `beat=${rival.map((tries) => tries.join('.')).join('_')}&`;
+  return `#/on-call?${beat ?? ''}shift=${formatShift(deals)}`;
+}
+
+/** Undefined if the address names no shift. */
+export function readShiftLink(query: URLSearchParams): Checked<LinkedShift> | undefined {
+  const [shift, beat] = [query.get('shift'), query.get('beat')];
+  if (shift === null)
+    return beat === null ? undefined : refuse('shift', 'shift is missing: expected a list of incidents');
+  const deals = readDeals(shift);
+  if (!deals.ok) return deals;
+  if (beat === null) return accept({ deals: deals.value });
+  const rival = beat.split('_').map((tries) => tries.split('.'));
+  const count = deals.value.length;
+  if (rival.length !== count)
+    return refuse('beat', `beat has the tries of ${rival.length} incidents: expected ${count}`);
+  const wrong = deals.value.findIndex(
+    (deal, index) => !areValidTries(deal, rival[index]!) || !isSolved(deal, rival[index]),
+  );
+  if (wrong < 0) return accept({ deals: deals.value, rival });
+  const tries = describeValue(rival[wrong]!.join('.'));
+  return refuse(
+    'beat',
+    `beat has ${tries} for incident ${wrong + 1}: expected its options, ending with one that works`,
+  );
+}
+
+function readDeals(shift: string): Checked<readonly Deal[]> {
+  const [count = '', ...parts] = shift.split('_');
+  if (!/^[1-9]\d*$/.test(count) || Number(count) > MAX_INCIDENTS)
+    return refuse('shift', `shift begins with ${describeValue(count)}: expected a number from 1 to ${MAX_INCIDENTS}`);
+  if (parts.length !== Number(count)) return refuse('shift', `shift has ${parts.length} incidents: expected ${count}`);
+  const deals: Deal[] = [];
+  for (const part of parts) {
+    const [incidentId = '', ...seedParts] = part.split('.');
+    const seeds = findListing(incidentId)?.seeds;
+    const seed = seeds?.find((known) => String(known) === seedParts.join('.'));
+    if (seeds === undefined)
+      return refuse('shift', `shift has ${describeValue(incidentId)}: expected an incident that this version knows`);
+    if (seed === undefined)
+      return refuse('shift', `shift has ${describeValue(part)}: expected one of the seeds ${seeds.join(', ')}`);
+    if (deals.some((deal) => deal.incidentId === incidentId))
+      return refuse('shift', `shift has ${describeValue(incidentId)} twice: expected each incident once`);
+    deals.push({ incidentId, seed });
+  }
+  return accept(deals);
+}

@@ -1,0 +1,82 @@
+import {
+  CHANGE_NOTHING,
+  type Deck,
+  type Incident,
+  type OptionVerdict,
+  type Remedy,
+} from '#engine/curriculum/incident.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
+import { compare, type Difference, type FixAims } from '../forks/comparison.ts';
+import { selectEffect } from '../forks/effect.ts';
+import { readFigure } from '../playback/scoreboard.ts';
+import { helps } from '../stories/effects.ts';
+import { isHarm, isLevel, isTrouble } from '../stories/harms.ts';
+import { type IncidentRun, runIncident } from './incidentRun.ts';
+
+/** A harm has stopped if this last share of a try has none of it. */
+const QUIET_SHARE = 0.4;
+
+/** One option, played and compared with the run in which nobody acts. */
+export type Try = {
+  readonly id: string;
+  readonly remedy: Remedy;
+  readonly run: IncidentRun;
+  /** The alert's meter at every sample. */
+  readonly series: readonly number[];
+  /** The sample from which the harm has stopped, if it does. */
+  readonly stopIndex: number | undefined;
+  /** The alert's meter and the worst cost, each since the alert. */
+  readonly harm: Difference;
+  readonly cost: Difference | undefined;
+};
+
+export const readSeries = ({ samples }: IncidentRun, outcome: Outcome): readonly number[] =>
+  samples.map((to) => readFigure(outcome, { from: samples[0]!, to }));
+
+/** Plays an incident without a change, and with each of its options. */
+export function playTries({ remedies }: Deck, incident: Incident, seed: number) {
+  const unattendedRun = runIncident(incident, seed, {});
+  const { outcomes, fixes } = unattendedRun.playground;
+  const outcome = outcomes.find(({ id }) => id === incident.alert.outcomeId)!;
+  const toPeriod = ({ samples, alertIndex }: IncidentRun) => ({
+    from: samples[alertIndex]!,
+    to: { ...samples.at(-1)!, leftovers: new Map() },
+  });
+  function play(id: string): Try {
+    const remedy = remedies[id] ?? CHANGE_NOTHING;
+    const run = remedy === CHANGE_NOTHING ? unattendedRun : runIncident(incident, seed, remedy.set as Parameters);
+    const control = fixes
+      .flatMap(({ options }) => options)
+      .findLast(({ fixIds }) => fixIds?.includes(remedy.fixId ?? ''));
+    // A player means every option to help.
+    const aims: FixAims = { improves: [outcome.id], worsens: control?.worsens ?? [] };
+    const intent = { chosen: [aims], replaced: [], isConfounded: false };
+    const differences = compare(outcomes, toPeriod(run), toPeriod(unattendedRun), intent);
+    const harm = differences.find((difference) => difference.outcome === outcome)!;
+    const { cost } = selectEffect(differences.filter((other) => other !== harm && isHarm(other.outcome)));
+    const series = readSeries(run, outcome);
+    return { id, remedy, run, series, stopIndex: findStopIndex(outcome, series, run.alertIndex), harm, cost };
+  }
+  return { outcome, unattended: play('nothing'), tries: Object.keys(incident.options).map(play) };
+}
+
+/** A count has stopped when it no longer rises, and a level when it stays within its limit. */
+function findStopIndex(outcome: Outcome, series: readonly number[], alertIndex: number): number | undefined {
+  const isHarmful = (figure: number, index: number) =>
+    isLevel(outcome) ? isTrouble(outcome, figure) : figure > (series[index - 1] ?? 0);
+  const stopIndex = Math.max(alertIndex, series.findLastIndex(isHarmful)) + 1;
+  return series.length - stopIndex >= QUIET_SHARE * (series.length - alertIndex) ? stopIndex : undefined;
+}
+
+/**
+ * The verdicts that a try's figures allow. Whether a cost spoils a fix is a judgement, which its sentence must give.
+ * If the harm ends by itself, a change has to do better than that.
+ */
+export function listFairVerdicts({ id, stopIndex, harm, cost }: Try, unattended: Try): readonly OptionVerdict[] {
+  if (id === 'nothing') return [stopIndex === undefined ? 'fails' : 'fixes'];
+  if (harm.verdict === 'moved') return ['helps', 'fails'];
+  if (!helps(harm)) return stopIndex !== undefined && unattended.stopIndex === undefined ? ['helps'] : ['fails'];
+  if (stopIndex === undefined) return ['helps'];
+  return cost ? ['fixes', 'helps', 'fails'] : ['fixes'];
+}

@@ -31,7 +31,7 @@ const MODE_PRESETS = [
   'service-fabric-failover',
 ];
 /** These take too long for a sample. */
-const SKIPPED_PRESETS = /square-2017|chaos-raft|^on-call-|^your-queue$/;
+const SKIPPED_PRESETS = /square-2017|chaos-raft|^your-queue$/;
 
 export type Case = { readonly played: Scenario; readonly side: SideName; readonly added: readonly ScenarioEntry[] };
 export type Random = () => number;

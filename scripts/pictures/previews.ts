@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { Lesson } from '#engine/curriculum/lesson.ts';
 import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { ROUND_OUTAGES } from '#engine/simulation/scenarios/migrations/onCallRounds.ts';
 import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
 import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
 import { toTourPageId, toWorkshopPageId, toWorldPageId } from '#page/features/share/previewPages.ts';
@@ -53,6 +54,9 @@ export const shared: readonly Scenario[] = catalogue.presets.filter(({ preset })
 /** Every page by its id. They are created on demand, because a scenario's has to simulate its run. */
 export const previewFactories: ReadonlyMap<string, () => Preview> = new Map([
   ...shared.map((scenario) => [scenario.preset!, () => createPreview(scenario)] as const),
+  ...[...ROUND_OUTAGES].map(
+    ([id, outage]) => [id, (): Preview => ({ ...previewFactories.get(outage)!(), id })] as const,
+  ),
   ...[
     ...catalogue.presets.filter(isPlaygroundPreset).map(createPlaygroundPreview),
     ...TOURS.map(createTourPreview),

@@ -205,7 +205,7 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'worlds/registry/lessons.ts',
     'page/features/share/LessonQrDialog.tsx',
   ],
-  lab: ['page/features/lessons/runBatch.ts', 'page/features/why/analysis/RunAnalysis.tsx'],
+  lab: ['page/features/lessons/runBatch.ts', 'page/features/why/analysis/WeakSpotResults.tsx'],
   record: ['runs/analysis/record.ts'],
   votes: ['page/features/live/votes/'],
   'custom-lesson': ['engine/simulation/scenarios/customLesson.ts'],

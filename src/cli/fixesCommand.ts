@@ -134,7 +134,7 @@ function findAnswer(run: RunSummary, options: FixOptions): SideAnswer {
   const { invariantId, hasDeadlines } = options;
   const violations = run.recorded.broken.filter(({ id }) => id === (invariantId ?? id));
   const isKept = invariantId !== undefined && violations.length === 0 && !isUndecidedByLog(invariantId, run.scenario);
-  if (isKept) return { violations, failures: [], actions: [], playerFixes: [] };
+  if (isKept) return { violations, failures: [], actions: [] };
   const reports = findFixes(run, options);
   const first: FixReport = reports.next().value!;
   // Actions and deadlines take many more replays, so they are found only on request, or if there is nothing else to say.

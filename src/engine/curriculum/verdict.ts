@@ -3,7 +3,6 @@ import type { FixText } from '../failures/failureTexts.ts';
 import type { WhySubject } from '../narration/why.ts';
 import type { FixCode } from '../recipes/fixCode.ts';
 import type { Evidence } from '../scene/result/evidence.ts';
-import type { OnCallId } from '../simulation/scenarios/onCall.ts';
 import type { PlaygroundId } from '../simulation/scenarios/playgroundPreset.ts';
 import type { StackId } from '../vendors/stacks.ts';
 
@@ -68,8 +67,8 @@ export type RunVerdict<Id extends string = string> = VerdictRemedy<Id> & {
 /** By preset. They are not part of a scenario, so links and files don't carry them. */
 export type Verdicts = { readonly [preset: string]: RunVerdict };
 
-/** A playground, an on-call round and an imported log have no fixed outcome. */
-type PresetWithoutVerdict = PlaygroundId | OnCallId<string> | 'your-queue';
+/** A playground and an imported log have no fixed outcome. */
+type PresetWithoutVerdict = PlaygroundId | 'your-queue';
 
 /** The verdicts of a world's presets. With `satisfies`, a missing or misspelt one fails `tsc`. */
 export type VerdictsOf<Id extends string> = { readonly [id in Exclude<Id, PresetWithoutVerdict>]: RunVerdict<Id> };

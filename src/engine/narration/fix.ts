@@ -121,8 +121,6 @@ export type FixReport = {
   readonly failures: readonly Diagnosis[];
   /** What an operator could have done. */
   readonly actions: readonly Fix[];
-  /** The changes of an on-call player that help if they are made in time. */
-  readonly playerFixes: readonly Fix[];
 };
 
 export const formatFix = ({ title, description, effect }: Fix): string =>

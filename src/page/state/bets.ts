@@ -1,4 +1,5 @@
 import { fnv1a } from '#engine/simulation/scenarios/blob.ts';
+import { ROUND_OUTAGES } from '#engine/simulation/scenarios/migrations/onCallRounds.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { getAnswerKey } from './answerKeys.ts';
 import { getLoadedPreset } from './catalogues.ts';
@@ -49,7 +50,10 @@ export const getBetKey = (scenario: Scenario): string =>
  */
 export function readBet(scenario: Scenario, live?: PageLiveSession): number | undefined {
   if (live?.role === 'presenter') return undefined;
-  return readStored(getBetKey(scenario), isIndex);
+  const read = (run: Scenario) => readStored(getBetKey(run), isIndex);
+  // The key of an author's question depends on the preset's id.
+  const formerId = [...ROUND_OUTAGES].find(([, outage]) => outage === scenario.preset)?.[0];
+  return read(scenario) ?? (formerId === undefined ? undefined : read({ ...scenario, preset: formerId }));
 }
 
 export function saveBet(scenario: Scenario, answer: number): void {

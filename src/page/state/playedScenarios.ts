@@ -1,3 +1,4 @@
+import { migratePresetId } from '#engine/simulation/scenarios/migrations/onCallRounds.ts';
 import { getAnswerKey } from './answerKeys.ts';
 import { readStored, tryWriteStored } from './storage.ts';
 
@@ -8,7 +9,7 @@ import { readStored, tryWriteStored } from './storage.ts';
 
 const STORAGE_KEY = 'lockstep.playedScenarios';
 
-const readList = (): readonly unknown[] => readStored(STORAGE_KEY, Array.isArray) ?? [];
+const readList = (): readonly unknown[] => readStored(STORAGE_KEY, Array.isArray)?.map(migratePresetId) ?? [];
 const isBet = (value: unknown): value is number => Number.isInteger(value);
 
 const toUnplayedMark = (preset: string): string => `!${preset}`;

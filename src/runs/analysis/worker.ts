@@ -1,5 +1,4 @@
 import type { CaptionWindow } from '#engine/narration/captionWindow.ts';
-import type { FixReport } from '#engine/narration/fix.ts';
 import type { Caption, Narration, NarrationOptions } from '#engine/narration/types.ts';
 import type { Answer, Question } from '#engine/narration/why.ts';
 import { EventLimitError } from '#engine/simulation/kernel/simulation.ts';
@@ -14,8 +13,6 @@ import { explain } from './explain.ts';
 import { findVulnerabilities } from './faultSweep/findVulnerabilities.ts';
 import type { SingleFault } from './faultSweep/singleFault.ts';
 import { toStripViews, type VulnerabilityStripView } from './faultSweep/stripView.ts';
-import { type FixOptions, findFixes } from './fixes/findFixes.ts';
-import { summarizeRun } from './fixes/summary.ts';
 import { addHindsight } from './hindsight.ts';
 import { narrateWithinLimit } from './narrate.ts';
 import { MemoryLimitError } from './runObserver.ts';
@@ -59,13 +56,6 @@ export type AnalysisRequest =
       readonly promise: string;
       readonly id: number;
     }
-  /** Finds the fixes for the violation of an invariant, or else for the run's worst harm. */
-  | {
-      readonly kind: 'fixes';
-      readonly scenario: Scenario;
-      readonly options: FixOptions;
-      readonly id: number;
-    }
   /** Finds the periods in which a single fault violates an invariant. */
   | { readonly kind: 'vulnerabilities'; readonly scenario: Scenario; readonly fault: SingleFault; readonly id: number }
   /** Runs one seed with random faults, to try to violate one of these invariants. */
@@ -87,13 +77,6 @@ export type AnalysisResponse =
   | { readonly kind: 'outOfMemory'; readonly reachedMicros: Micros }
   /** The request's run has too many events. */
   | { readonly kind: 'tooLong'; readonly id: number; readonly limit: EventLimit }
-  /** The report so far. `isFinal` marks the final message. */
-  | {
-      readonly kind: 'fixes';
-      readonly id: number;
-      readonly report: FixReport | undefined;
-      readonly isFinal: boolean;
-    }
   /** The vulnerable periods found so far. `isFinal` marks the final message. */
   | {
       readonly kind: 'vulnerabilities';
@@ -164,14 +147,6 @@ export function createWorkerHandler(
         if (answer && world && !stepsOnly)
           answer = addHindsight(answer, getSideScenario(scenario, side), world, question);
         post({ kind: 'explained', id, answer, isFinal: true });
-        return;
-      }
-      if (message.kind === 'fixes') {
-        const { scenario, options, id } = message;
-        let report: FixReport | undefined;
-        const run = summarizeRun(scenario, getWorldOf(scenario)!);
-        for (report of findFixes(run, options)) post({ kind: 'fixes', id, report, isFinal: false });
-        post({ kind: 'fixes', id, report, isFinal: true });
         return;
       }
       if (message.kind === 'vulnerabilities') {

@@ -3,7 +3,6 @@ import type { Micros, Parameters } from '#engine/simulation/kernel/types.ts';
 import { DAY_MS } from '#engine/simulation/scenarios/commands.ts';
 import { JOB_LIMITS, liftsJobLimit } from '#engine/simulation/scenarios/jobLimit.ts';
 import { sortedJson } from '#engine/simulation/scenarios/json.ts';
-import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
 import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
 import { hasService } from '#engine/simulation/scenarios/services.ts';
 import type { Scenario, ScenarioEntry, World } from '#engine/simulation/scenarios/types.ts';
@@ -23,7 +22,7 @@ const HORIZON_MS = 15_000;
 export function canBePlayground(scenario: Scenario): boolean {
   const { compare, rule, parameters } = scenario;
   const isByHand = parameters.byHand === true || parameters.dispatchPolicy === 'byHand';
-  return compare === undefined && rule === undefined && !isByHand && !isOnCall(scenario) && !hasService(scenario);
+  return compare === undefined && rule === undefined && !isByHand && !hasService(scenario);
 }
 
 /** The simulated time that passes in some viewing time, at the scenario's own speed. */

@@ -1,6 +1,5 @@
 import type { Command, Micros } from '#engine/simulation/kernel/types.ts';
 import { getCommands } from '#engine/simulation/scenarios/commands.ts';
-import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
 import { getFaultEnd, isRecoveryOf } from '#engine/simulation/scenarios/recoveries.ts';
 import { isSameScenario } from '#engine/simulation/scenarios/scenario.ts';
 import type { Scenario, ScenarioEntry, World } from '#engine/simulation/scenarios/types.ts';
@@ -26,7 +25,7 @@ export function isFault(command: Command, world: World): boolean {
 
 /** The script of a real outage is what happened, and any scenario but the library's own is somebody's work. */
 export const allowsTakeover = (opened: Scenario, preset: Scenario | undefined): boolean =>
-  preset !== undefined && !isOnCall(opened) && !isOutage(opened.preset) && isSameScenario(opened, preset);
+  preset !== undefined && !isOutage(opened.preset) && isSameScenario(opened, preset);
 
 /** Disables the script's faults after a moment, and their recoveries. The recovery of a fault that has begun stays. */
 export function withoutLaterFaults(state: EditableScenario, atMicros: Micros, world: World): EditableScenario {

@@ -16,5 +16,5 @@ const byId: ByWorld<HarmRules> = {
   'shared-state': sharedState,
 };
 
-/** What can go wrong in a world. It is apart from `explanations.ts`, because an on-call round needs it on the page. */
+/** What can go wrong in a world. */
 export const getHarmRules = (worldId: string): HarmRules => getForWorld(byId, worldId);

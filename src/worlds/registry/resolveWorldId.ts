@@ -1,4 +1,5 @@
 import { refusePreset, refuseWorld } from '#engine/simulation/scenarios/catalogue.ts';
+import { migratePresetId } from '#engine/simulation/scenarios/migrations/onCallRounds.ts';
 import type { Checked } from '#engine/simulation/scenarios/types.ts';
 import { accept } from '#engine/simulation/scenarios/validation.ts';
 import { getWorldIdOfPreset, worldIndex } from './worldIndex.ts';
@@ -12,7 +13,7 @@ export const ALL_PRESET_IDS: readonly string[] = worldIndex.flatMap(({ presets }
 export function resolveWorldId(input: { readonly preset?: unknown; readonly world?: unknown }): Checked<string> {
   const { preset, world } = input;
   if (preset !== undefined && preset !== null) {
-    const found = getWorldIdOfPreset(preset);
+    const found = getWorldIdOfPreset(migratePresetId(preset));
     if (found !== undefined) return accept(found);
     return refusePreset(preset, ALL_PRESET_IDS);
   }

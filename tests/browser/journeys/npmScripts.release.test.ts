@@ -220,10 +220,8 @@ const SMOKE_TESTS: { readonly [script: string]: () => Promise<void> } = {
 
   async paper() {
     const project = new TempProject('src', 'tests/paper', 'tests/support');
-    // This word selects a scenario that has expectations, and its on-call round, which has none.
     const output = await run(project, 'paper', ['square-2017']);
     expect(output).toMatch(/^\| Scenario square-2017 makes its point.*yes \|$/m);
-    expect(output).toMatch(/^Not checked.*: on-call-square-2017\.$/m);
     expect(await run(project, 'paper', ['your-queue'])).toMatch(/^Not checked.*: your-queue\.$/m);
     expect(await project.npm(['run', 'paper', 'nothing-has-this-name'])).toMatchObject({ status: 2 });
   },

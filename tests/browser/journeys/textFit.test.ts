@@ -3,7 +3,6 @@ import { describe } from 'vitest';
 import { getOptions } from '#engine/curriculum/choice.ts';
 import { PLAYGROUND_STEP_ID } from '#engine/curriculum/lesson.ts';
 import { isPlayed, type Step } from '#engine/curriculum/step.ts';
-import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { isRound } from '#page/state/gameRound.ts';
 import { library } from '#worlds/registry/library.ts';
@@ -32,7 +31,7 @@ function selectLongest<T>(candidates: readonly T[], getTexts: (candidate: T) => 
   return candidates.toSorted((a, b) => getLength(b) - getLength(a)).slice(0, TEXTS_PER_KIND);
 }
 
-const hasBet = (scenario: Scenario) => scenario.question !== undefined && !isRound(scenario) && !isOnCall(scenario);
+const hasBet = (scenario: Scenario) => scenario.question !== undefined && !isRound(scenario);
 const getBetTexts = ({ question, answers = [] }: Scenario) => [question, ...answers.map(({ text }) => text)];
 const findGoal = (step: Step) => (step.kind === 'run' ? step.goal : undefined);
 const findChoice = (step: Step) => (isPlayed(step) ? step.choice : undefined);

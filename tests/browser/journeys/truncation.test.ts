@@ -1,6 +1,5 @@
 import type { Page } from 'playwright';
 import { msToMicros } from '#engine/simulation/kernel/time.ts';
-import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
 import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { isRound } from '#page/state/gameRound.ts';
@@ -35,9 +34,9 @@ const getEndMs = ({ untilMs, opensAtMs = 0 }: Scenario) => Math.min(untilMs, ope
 type Shown = { readonly text: string; readonly scenario: Scenario; readonly atMs?: number };
 
 function findLongest(getTexts: (scenario: Scenario) => readonly Omit<Shown, 'scenario'>[]): Shown {
-  // Games and on-call rounds have no timeline to seek with, and meters replace a playground's headline.
+  // Games have no timeline to seek with, and meters replace a playground's headline.
   return catalogue.presets
-    .filter((scenario) => !isRound(scenario) && !isOnCall(scenario) && !isPlaygroundPreset(scenario))
+    .filter((scenario) => !isRound(scenario) && !isPlaygroundPreset(scenario))
     .flatMap((scenario) => getTexts(scenario).map((shown) => ({ ...shown, scenario })))
     .reduce((longest, shown) => (shown.text.length > longest.text.length ? shown : longest));
 }

@@ -12,7 +12,6 @@ import { getSections } from '#engine/curriculum/stepSections.ts';
 import { getVerdictCode } from '#engine/curriculum/verdict.ts';
 import { getSettingsTable } from '#engine/curriculum/verdictSettings.ts';
 import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
-import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
 import { STACK_CHECKS } from '#tools/config-check/stacks.ts';
 import { exercises } from '#worlds/registry/exercises.ts';
 import { library } from '#worlds/registry/library.ts';
@@ -182,7 +181,7 @@ describe.each(workshops)('$lesson.id', ({ lesson, content, path, main, placed, s
 
   it('has a verdict for each listed preset of its world, and for no other world’s', () => {
     const presets = library.filter(({ world }) => world === lesson.world);
-    const missing = presets.filter((one) => isListed(one.preset) && !isOnCall(one) && !content.verdicts[one.preset!]);
+    const missing = presets.filter((one) => isListed(one.preset) && !content.verdicts[one.preset!]);
     expect(missing.map(({ preset }) => preset)).toEqual([]);
     for (const [preset] of verdicts) expect(findPreset(preset)?.world, preset).toBe(lesson.world);
     for (const step of steps) if (isPlayed(step)) expect(content.verdicts, step.id).toHaveProperty([step.preset]);

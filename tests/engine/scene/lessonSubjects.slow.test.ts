@@ -68,8 +68,8 @@ it('on the projector, the logs scroll back to the entries that a caption names',
   expect(getLogTexts()).toContain('23');
 });
 
-it('on the projector, the photo store keeps its name above the review of an on-call round', () => {
-  const { scene } = runTo(getPreset('on-call-square-2017'), 15_900).draw({
+it('on the projector, the photo store keeps its name in a low picture', () => {
+  const { scene } = runTo(getPreset('square-2017'), 15_900).draw({
     ...SCREENS.projector.single,
     size: { width: 813, height: 310 },
   });

@@ -192,15 +192,12 @@ describe('the Scenarios page', () => {
     expect(links.map(({ textContent }) => textContent).filter((text) => !text.includes('?'))).toEqual([]);
   });
 
-  it('has the real outages and their on-call rounds in one band', () => {
-    const onCall = worldIndex.flatMap(({ presets }) =>
-      presets.filter((id) => id.startsWith('on-call-') && isListed(id)),
-    );
+  it('has the real outages in one band', () => {
     expect(
       getRows('outages')
         .map(({ preset }) => preset)
         .toSorted(),
-    ).toEqual([...outages.map(({ preset }) => preset), ...onCall].toSorted());
+    ).toEqual(outages.map(({ preset }) => preset).toSorted());
   });
 });
 

@@ -8,7 +8,7 @@ const noEffect = () => () => {};
 
 const why = (rest = {}) => ({ type: 'why.open', query: { id: 1 }, effect: noEffect, ...rest });
 const card = (kind: string, rest = {}) => ({ type: 'card.open', card: { kind }, effect: noEffect, ...rest });
-const analysis = (question: string) => ({ type: 'analysis.open', query: { question }, effect: noEffect });
+const analysis = { type: 'analysis.open', query: {}, effect: noEffect };
 const details = { type: 'details.open', details: { tab: 'story' } };
 const pausingCard = card('message', { pausesRun: true });
 
@@ -29,12 +29,10 @@ describe('the side panel', () => {
     ['a card replaces an answer', [why(), card('job')], ['card']],
     ['Details replaces an answer and a card', [card('job'), why(), details], ['details']],
     ['the page discards Details under an answer', [details, why(), 'details.discard'], ['why']],
-    ['a fault sweep replaces only an answer', [details, why(), analysis('vulnerabilities')], ['details', 'analysis']],
-    ['an on-call result replaces Details too', [details, why(), analysis('onCall')], ['analysis']],
+    ['a fault sweep replaces only an answer', [details, why(), analysis], ['details', 'analysis']],
     ['the sheet replaces every cover', [details, card('job'), why(), 'sheet.open'], ['sheet']],
     ['a link to a dare keeps its card', [card('job'), { type: 'sheet.prepare', tab: 'dares' }], ['card', 'sheet']],
-    ['going back keeps a fault sweep', [analysis('vulnerabilities'), details, card('job'), 'uncover'], ['analysis']],
-    ['going back closes an on-call result', [analysis('onCall'), { type: 'uncover', hasOnCallResult: true }], []],
+    ['going back keeps a fault sweep', [analysis, details, card('job'), 'uncover'], ['analysis']],
   ])('%s', (_, events, open) => {
     const result = run(events);
     expect(result.open).toEqual(open);
@@ -60,7 +58,7 @@ describe('the side panel', () => {
   });
 
   test('remembers the run that an answer paused until the last answer has closed', () => {
-    const events = [why({ pausedRun: RUN }), why(), analysis('vulnerabilities'), 'analysis.close'];
+    const events = [why({ pausedRun: RUN }), why(), analysis, 'analysis.close'];
     expect(run(events)).toMatchObject({ pausedBy: 'answer', context: { pausedRun: RUN } });
     expect(run([...events, 'answers.finish'])).toMatchObject({ pausedBy: 'nobody', context: { pausedRun: undefined } });
   });

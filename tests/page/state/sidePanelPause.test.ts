@@ -19,22 +19,21 @@ afterEach(() => {
   sendToPanel({ type: 'sheet.reset' });
 });
 
-describe.each<SidePanelEvent>([
-  { type: 'card.close' },
-  { type: 'sheet.open' },
-  { type: 'uncover', hasOnCallResult: false },
-])('$type', (event) => {
-  test('resumes a run that only the card has paused', () => {
-    const session = openPausingCard();
-    sendToPanel(event);
-    expect(session.getState().playing).toBe(true);
-  });
+describe.each<SidePanelEvent>([{ type: 'card.close' }, { type: 'sheet.open' }, { type: 'uncover' }])(
+  '$type',
+  (event) => {
+    test('resumes a run that only the card has paused', () => {
+      const session = openPausingCard();
+      sendToPanel(event);
+      expect(session.getState().playing).toBe(true);
+    });
 
-  test('leaves a run paused that the user has paused since', () => {
-    const session = openPausingCard();
-    session.getState().play();
-    session.getState().pause();
-    sendToPanel(event);
-    expect(session.getState()).toMatchObject({ playing: false, isPausedByUser: true });
-  });
-});
+    test('leaves a run paused that the user has paused since', () => {
+      const session = openPausingCard();
+      session.getState().play();
+      session.getState().pause();
+      sendToPanel(event);
+      expect(session.getState()).toMatchObject({ playing: false, isPausedByUser: true });
+    });
+  },
+);

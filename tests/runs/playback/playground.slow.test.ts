@@ -70,7 +70,7 @@ describe('a playground', () => {
     expect(session.getState().frame.view.process('worker-1')!.status).toBe('crashed');
   });
 
-  test.each(['be-the-dispatcher', 'lose-a-like', 'on-call-github-2018'])('is never %s', (preset) => {
+  test.each(['be-the-dispatcher', 'lose-a-like'])('is never %s', (preset) => {
     expect(openSession(preset, { isPlayground: true }).getState().isPlayground).toBe(false);
   });
 });

@@ -61,7 +61,7 @@ test.each(catalogue.presets.filter((scenario) => getLaterFaults(scenario).length
     const session = openSession(scenario);
     const target = session.getState().frame.view.addresses()[0]!;
     session.getState().perform({ do: 'slow', target, factor: 2 });
-    const isOutage = outages.some(({ preset }) => [preset, `on-call-${preset}`].includes(scenario.preset!));
+    const isOutage = outages.some(({ preset }) => preset === scenario.preset);
     const { scenario: edited, notice } = session.getState();
     expect(getLaterFaults(edited)).toHaveLength(1 + (isOutage ? getLaterFaults(scenario).length : 0));
     expect(notice).toBe(isOutage ? undefined : NOTICE);

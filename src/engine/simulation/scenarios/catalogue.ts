@@ -1,3 +1,4 @@
+import { migratePresetId } from './migrations/onCallRounds.ts';
 import { getDefaultParameters } from './parameters.ts';
 import type { Checked, Scenario, World } from './types.ts';
 import { accept, describeValue, didYouMean, findClosestMatch, formatSuggestion, refuse } from './validation.ts';
@@ -35,7 +36,7 @@ export function refuseWorld(id: unknown, ids: readonly string[]) {
 
 /** Looks up a preset by id. The error suggests the closest match. */
 export function findPreset(catalogue: Catalogue, id: unknown): Checked<Scenario> {
-  const preset = catalogue.presets.find((candidate) => candidate.preset === id);
+  const preset = catalogue.presets.find((candidate) => candidate.preset === migratePresetId(id));
   if (preset !== undefined) return accept(preset);
   return refusePreset(id, getPresetIds(catalogue));
 }

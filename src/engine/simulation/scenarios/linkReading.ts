@@ -73,7 +73,7 @@ function readReadableForm(keys: ReadonlyMap<string, string>, catalogue: Catalogu
   const changed = withChanges(inherited, parameters.value, seed.value);
   return accept({
     format: 1,
-    preset: s,
+    preset: preset.value.preset!,
     seed: changed.seed,
     ...(keys.has('vs') && diffFromPreset(changed, preset.value)),
     ...(changed.compare && { compare: changed.compare }),

@@ -7,6 +7,7 @@ import { getCommands } from './commands.ts';
 import { getSideScenario, SIDES } from './compare.ts';
 import { isJsonObject, type JsonObject } from './json.ts';
 import { SCENARIO_KEYS } from './keys.ts';
+import { migrateRound } from './migrations/onCallRounds.ts';
 import { getWorldNouns } from './nouns.ts';
 import { fillParameters } from './parameters.ts';
 import { plainCopy } from './plainCopy.ts';
@@ -45,7 +46,7 @@ export function checkScenario(input: unknown, catalogue: Catalogue): Checked<Sce
   // A tape needs its program's driver, and whatever opens a scenario would run the built-in process instead.
   if (isJsonObject(rule) && typeof rule.name === 'string' && findProgramId(rule.name) !== undefined)
     return refuse('rule', PROGRAM_RUN_MESSAGE);
-  const merged = mergeWithPreset(copy.value, catalogue);
+  const merged = mergeWithPreset(migrateRound(copy.value), catalogue);
   if (!merged.ok) return merged;
   const shaped = checkShape(merged.value);
   if (!shaped.ok) return shaped;

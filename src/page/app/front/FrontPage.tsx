@@ -25,7 +25,6 @@ const TROUBLESHOOTING: readonly Row[] = [
 const CHALLENGES: readonly Row[] = [
   { href: to.programs, title: 'Build it yourself', text: 'Write a worker or Raft itself, then crash it.' },
   { href: to.play('be-the-dispatcher'), title: 'Be the load balancer', text: 'Can you beat round robin?' },
-  { href: to.play('on-call-github-2018'), title: 'You are on call', text: 'Can you stop GitHub’s 2018 outage?' },
 ];
 
 /** Home: a running cluster, the six systems with their three steps, and the ways to troubleshoot. */

@@ -1,5 +1,4 @@
 import { type CSSProperties, useEffect } from 'react';
-import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import type { Session } from '#runs/playback/session.ts';
 import { isRoundOver } from '../../state/gameRound.ts';
@@ -7,7 +6,6 @@ import { useParticipant } from '../../state/liveSession.ts';
 import { Button, CloseIcon, cx, IconButton, PlayIcon, ShareIcon } from '../../ui/index.ts';
 import { useSession, useSessionStore } from '../session/useSession.ts';
 import styles from './Game.module.css';
-import { OnCall } from './OnCall.tsx';
 import {
   areAllJobsAssigned,
   areSizesHidden,
@@ -35,11 +33,6 @@ export type GameProps = {
  * the same jobs.
  */
 export default function Game(props: GameProps) {
-  const scenario = useSession((state) => state.opened);
-  return isOnCall(scenario) ? <OnCall onClose={props.onClose} /> : <Round {...props} />;
-}
-
-function Round(props: GameProps) {
   const isPlaying = useSession((state) => state.playing);
   const isOver = useSession(isRoundOver);
   useFastForwardAtEnd();

@@ -38,9 +38,9 @@ import { TimeRow } from './TimeRow.tsx';
 import { ToolRow } from './tools/ToolRow.tsx';
 import { useClosePanels } from './useClosePanels.ts';
 import { useCommands } from './useCommands.ts';
+import { useGame } from './useGame.ts';
 import { useNavigation } from './useNavigation.ts';
 import { usePlayback } from './usePlayback.ts';
-import { useRound } from './useRound.ts';
 import { useSituation } from './useSituation.ts';
 
 const Game = lazyComponent<GameProps>('the game', () => import('../game/Game.tsx'), { silent: true });
@@ -63,11 +63,10 @@ export function Player({ session, link, lesson, siteMenu, urlContext }: PlayerPr
   const details = useDetails(link, isInLesson);
   const isPhone = useIsPhone();
   const isSheetOpen = isPhone && details !== undefined;
-  const { kind: round, dismiss, resume, deferGame } = useRound(isSheetOpen, isInLesson);
-  const isGame = round === 'game';
+  const { isShown: isGame, dismiss, resume, deferGame } = useGame(isSheetOpen, isInLesson);
   const cover = useCover(details, isGame);
   const { situation, toggleTools } = useSituation({
-    round,
+    isGame,
     isInLesson,
     isCovered: cover !== undefined,
     isDetailsOpen: details !== undefined,
@@ -88,7 +87,7 @@ export function Player({ session, link, lesson, siteMenu, urlContext }: PlayerPr
   useLayoutEffect(() => (isProjected ? listenToClicker() : undefined), [isProjected]);
   const commands = useCommands({
     session,
-    round,
+    isGame,
     canInjectFaults,
     hasProgram,
     root,
@@ -105,7 +104,7 @@ export function Player({ session, link, lesson, siteMenu, urlContext }: PlayerPr
   const { hasScenarioList, hasNextWorkshop, hasPlaygroundProjector } = parts;
   const barParts = { title, hasProgram, hasMenus, hasScenarioList, hasNextWorkshop, hasPlaygroundProjector };
   const isPlainProjector = situation.role === 'projector';
-  const game = round && <Game onOpen={navigate.openScenario} onShare={commands.showQrCode} onClose={dismiss} />;
+  const game = <Game onOpen={navigate.openScenario} onShare={commands.showQrCode} onClose={dismiss} />;
   // A phone has its notices above the picture, because they would cover too much of it.
   const notice = <Notice link={link} isInLesson={isInLesson} />;
   const overlay = <StageOverlay>{!isPhone && notice}</StageOverlay>;
@@ -117,16 +116,12 @@ export function Player({ session, link, lesson, siteMenu, urlContext }: PlayerPr
       </ToolRow>
     ),
     stage: (
-      <StageArea view={view} canSeek={time !== 'following' && time !== 'round'} hasSweep={!isGame}>
+      <StageArea view={view} canSeek={time !== 'following'} hasSweep={!isGame}>
         {hasPainted && (isGame ? game : overlay)}
       </StageArea>
     ),
     readout: <Readout hasStatus={hasStatus} figure={figure} />,
-    time: (
-      <TimeRow time={time} round={game}>
-        {isPhone && (controlsToggle || <MoreToggle />)}
-      </TimeRow>
-    ),
+    time: <TimeRow time={time}>{isPhone && (controlsToggle || <MoreToggle />)}</TimeRow>,
   };
   const programParts = {
     tools: (
@@ -163,7 +158,7 @@ export function Player({ session, link, lesson, siteMenu, urlContext }: PlayerPr
           'data-covered': situation.isCovered && !hasProgram ? '' : undefined,
           'data-projector': isPlainProjector ? '' : undefined,
         }}
-        bar={hasPainted && <TopBar {...barParts} {...{ siteMenu, view, commands, round }} theme={link.view.theme} />}
+        bar={hasPainted && <TopBar {...barParts} {...{ siteMenu, view, commands, isGame }} theme={link.view.theme} />}
         {...(hasProgram ? programParts : runParts)}
         dock={
           parts.hasDock && (

@@ -1,5 +1,4 @@
 import { type ReactNode, useCallback } from 'react';
-import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
 import type { SessionState } from '#runs/playback/types.ts';
 import { hasBet } from '../../state/bets.ts';
 import { isAnswerRevealed } from '../../state/runProgress.ts';
@@ -47,9 +46,8 @@ export function PlayerProviders({
   );
 }
 
-/** False while an explanation would give away the answer to a bet or to an on-call round. */
+/** False while an explanation would give away the answer to a bet. */
 function isOutcomeKnown(state: SessionState): boolean {
-  const { opened, scenario, viewMicros, untilMicros } = state;
-  if (isOnCall(opened)) return viewMicros >= untilMicros || isAnswerRevealed(opened, state);
+  const { opened, scenario } = state;
   return !hasBet(opened, scenario) || isAnswerRevealed(opened, state);
 }

@@ -5,18 +5,16 @@ import { Transport } from '../timeline/index.ts';
 import type { PlayerParts } from './playerParts.ts';
 
 type TimeRowProps = Pick<PlayerParts, 'time'> & {
-  readonly round: ReactNode;
   /** A button that shares the following bar's row. */
   readonly children: ReactNode;
 };
 
-/** Whoever controls the clock: the user, an on-call round, or the presenter. */
-export function TimeRow({ time, round, children }: TimeRowProps) {
+/** Whoever controls the clock: the user or the presenter. */
+export function TimeRow({ time, children }: TimeRowProps) {
   const participant = useParticipant();
   return (
     <PanelBoundary name="the playback controls">
       {(time === 'full' || time === 'track') && <Transport variant={time} />}
-      {time === 'round' && round}
       {time === 'following' && participant && <participant.FollowingBar>{children}</participant.FollowingBar>}
     </PanelBoundary>
   );

@@ -1,6 +1,6 @@
 import { STAGE_VIEWS, type StageView } from '#engine/simulation/scenarios/stageView.ts';
 
-export type PlayerMode = 'playground' | 'scenario' | 'comparison' | 'text' | 'goal' | 'game' | 'onCall' | 'build';
+export type PlayerMode = 'playground' | 'scenario' | 'comparison' | 'text' | 'goal' | 'game' | 'build';
 
 /** Everything that decides which parts the player shows. */
 export type PlayerSituation = {
@@ -44,7 +44,7 @@ export type PlayerParts = {
   readonly views: readonly StageView[];
   readonly hasStatus: boolean;
   readonly figure: 'meters' | 'headline' | 'none';
-  readonly time: 'full' | 'track' | 'round' | 'following' | 'none';
+  readonly time: 'full' | 'track' | 'following' | 'none';
   /** A phone's last row, with Play, *Step* and *Undo*. */
   readonly hasDock: boolean;
   /** The dock keeps its room, but shows nothing until the run has started. */
@@ -94,7 +94,6 @@ const MODES: { readonly [mode in PlayerMode]: Changes } = {
   text: { ...NO_ROWS, views: [], panel: 'page' },
   goal: NO_FAULTS,
   game: { ...NO_ROWS, views: ['picture'], panel: 'none' },
-  onCall: { time: 'round' },
   build: { ...NO_FAULTS, title: 'lesson', views: [], panel: 'program' },
 };
 
@@ -102,9 +101,8 @@ type Restriction = (parts: PlayerParts, situation: PlayerSituation) => Changes;
 
 const fold = <Shown extends string>(shown: Shown) => (shown === 'all' ? 'folded' : shown);
 
-const byPhase: Restriction = ({ actions }, { mode, phase, isChoice }) => ({
+const byPhase: Restriction = ({ actions }, { phase, isChoice }) => ({
   ...(phase !== 'run' && { actions: fold(actions) }),
-  ...(mode === 'onCall' && { hasStatus: phase === 'verdict' }),
   ...(isChoice && { hasStatus: false, actions: 'none' }),
 });
 
@@ -112,7 +110,6 @@ const byLesson: Restriction = ({ tools, actions }, { step, mode, role, hasRule }
   if (step === undefined) return {};
   if (mode === 'playground') return { title: 'lesson', hasNextWorkshop: true };
   const lesson: Changes = { title: 'lesson', hasScenarioList: true };
-  if (mode === 'onCall') return lesson;
   const isUnlocked = role === 'facilitator' || role === 'follower';
   if (step === 'decided' || isUnlocked) return { ...lesson, tools: fold(tools) };
   const offered = actions === 'all' ? 'offered' : 'none';
@@ -134,8 +131,8 @@ const byRole: Restriction = ({ title, tools, time, actions }, { role, mode, phas
       return {
         hasMenus: false,
         hasStatus: false,
-        tools: mode === 'onCall' ? tools : 'none',
-        actions: hasRule || mode === 'onCall' ? actions : 'none',
+        tools: 'none',
+        actions: hasRule ? actions : 'none',
         ...(!isWatching && time === 'full' && { time: 'none', hasCaption: false }),
       };
     case 'embed':

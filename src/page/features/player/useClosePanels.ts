@@ -12,7 +12,7 @@ export function useClosePanels(session: Session): void {
       if (opened === before) return;
       closeWhy();
       setCutPreview();
-      // Trying a fix opens a variant of the run, and Back returns to the on-call round's result.
+      // The fault sweep opens variants of the run, and Back returns to it.
       const isVariant = opened.world === before.world && opened.preset === before.preset;
       if (!isVariant) closeRunAnalysis();
     });

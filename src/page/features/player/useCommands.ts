@@ -4,11 +4,10 @@ import { useSession } from '../session/useSession.ts';
 import type { ShareDialogHandle } from './ShareDialogHost.tsx';
 import { useFocusManagement } from './useFocusManagement.ts';
 import { useKeyboardShortcuts } from './useKeyboardShortcuts.ts';
-import type { Round } from './useRound.ts';
 
 type CommandOptions = {
   readonly session: Session;
-  readonly round: Round['kind'];
+  readonly isGame: boolean;
   readonly canInjectFaults: boolean;
   readonly hasProgram: boolean;
   readonly root: RefObject<HTMLElement | null>;
@@ -21,7 +20,7 @@ export type Commands = ReturnType<typeof useCommands>;
 /** Binds the player's keyboard shortcuts, and returns the commands that also have a button. */
 export function useCommands({
   session,
-  round,
+  isGame,
   canInjectFaults,
   hasProgram,
   root,
@@ -36,8 +35,7 @@ export function useCommands({
     else root.current?.requestFullscreen?.().catch(() => {});
   }, [root]);
 
-  const isGame = round === 'game';
-  const isTimed = useSession((state) => state.playing && round !== undefined);
+  const isTimed = useSession((state) => state.playing && isGame);
   const keys = useMemo(
     () => ({
       share,

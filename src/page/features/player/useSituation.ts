@@ -13,20 +13,19 @@ import { useIsNarrowerThan } from '../session/layout/useFontScale.ts';
 import { useIsProjected } from '../session/layout/useIsProjected.ts';
 import { useSession, useSessionStore } from '../session/useSession.ts';
 import type { PlayerMode, PlayerSituation } from './playerParts.ts';
-import type { Round } from './useRound.ts';
 
 /** The six tabs need this width, and so do the five tools beside a caption. */
 const MIN_LAPTOP_WIDTH_REM = 66;
 
 type PageState = {
-  readonly round: Round['kind'];
+  readonly isGame: boolean;
   readonly isInLesson: boolean;
   readonly isCovered: boolean;
   readonly isDetailsOpen: boolean;
 };
 
 /** Gathers the input of `getPlayerParts`. On a projector, it also returns what *Tools* does. */
-export function useSituation({ round, isInLesson, isCovered, isDetailsOpen }: PageState) {
+export function useSituation({ isGame, isInLesson, isCovered, isDetailsOpen }: PageState) {
   const isPhone = useIsPhone();
   const isNarrow = useIsNarrowerThan(MIN_LAPTOP_WIDTH_REM);
   const isProjected = useIsProjected();
@@ -44,7 +43,7 @@ export function useSituation({ round, isInLesson, isCovered, isDetailsOpen }: Pa
   function getMode(): PlayerMode {
     if (isPlayground) return 'playground';
     if (layout === 'program') return 'build';
-    if (round !== undefined) return round;
+    if (isGame) return 'game';
     const fillsPage = layout === 'page' || (isPhone && layout === 'full');
     if (fillsPage && !isCovered && !isDetailsOpen) return 'text';
     if (task === 'goal') return 'goal';

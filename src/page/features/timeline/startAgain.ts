@@ -21,7 +21,7 @@ export function startAgain(session: Session): void {
     ...(story && { ...getStoryText(current), untilMs: Math.max(scenario.untilMs, current.untilMs) }),
   });
   const original = withWords(getUneditedScenario(session));
-  // An on-call round's result or a fault sweep would give away a run that starts again.
+  // A fault sweep would give away a run that starts again.
   closeRunAnalysis();
   if (!isPlayground) return open(original, { stageView, selectedSide, showsBoth });
   const start = isPlaygroundPreset(original) ? withWords(getLoadedPreset(original.preset)!) : original;

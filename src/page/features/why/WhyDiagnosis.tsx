@@ -2,7 +2,6 @@ import { type ReactNode, useContext, useMemo } from 'react';
 import { type Diagnosis, type Fix, listLeadingFixes } from '#engine/narration/fix.ts';
 import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
-import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
 import { isRound } from '../../state/gameRound.ts';
 import { closeWhy } from '../../state/sidePanel/sidePanel.ts';
 import type { WhyQuery } from '../../state/sidePanel/whyQuery.ts';
@@ -41,7 +40,7 @@ export function WhyDiagnosis({ query, isEmbedded, steps, minimalRun, onOpen }: W
   // biome-ignore lint/correctness/useExhaustiveDependencies: see above.
   const isOutcomeKnown = useMemo(canRevealAnswers, [about]);
   // An embed has no bet to give away.
-  const showsFixes = !isRound(scenario) && (isEmbedded ? !isOnCall(scenario) : isOutcomeKnown);
+  const showsFixes = !isRound(scenario) && (isEmbedded || isOutcomeKnown);
   const [first, ...others] = (answer?.failures ?? []).map((found) => (showsFixes ? found : withoutFixes(found)));
   const leadingFixes = first ? listLeadingFixes(first) : [];
   const hasFix = leadingFixes.length > 0;

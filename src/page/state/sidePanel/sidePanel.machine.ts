@@ -47,9 +47,8 @@ export type SidePanelEvent =
   | { type: 'sheet.open'; tab?: SheetTab | undefined }
   /** Opens the sheet under whatever covers it. */
   | { type: 'sheet.prepare'; tab: SheetTab }
-  | { type: 'uncover'; hasOnCallResult: boolean }
   | { type: 'why.close' | 'card.close' | 'card.discard' | 'details.close' | 'details.discard' | 'analysis.close' }
-  | { type: 'sheet.close' | 'sheet.reset' | 'playhead.move' | 'answers.finish' };
+  | { type: 'sheet.close' | 'sheet.reset' | 'uncover' | 'playhead.move' | 'answers.finish' };
 
 const FIRST_TAB = 'breakIt';
 
@@ -60,9 +59,6 @@ const machineSetup = setup({
     emitted: {} as { type: 'resume'; session: Session },
   },
   actors: { effect: fromCallback(({ input }: { input: Effect }) => input()) },
-  guards: {
-    isOnCallResult: ({ event }) => event.type === 'analysis.open' && event.query.question === 'onCall',
-  },
   actions: {
     resume: emit(({ context }) => ({ type: 'resume' as const, session: context.card!.session })),
   },
@@ -128,7 +124,6 @@ export const sidePanelMachine = machineSetup.createMachine({
           on: {
             'details.close': 'closed',
             'details.discard': 'closed',
-            'analysis.open': { guard: 'isOnCallResult', target: 'closed' },
             'sheet.open': 'closed',
             uncover: 'closed',
           },
@@ -145,12 +140,10 @@ export const sidePanelMachine = machineSetup.createMachine({
           on: {
             'analysis.update': {
               actions: assign({
-                analysis: ({ context, event }) => ({ ...context.analysis, ...event.update }) as RunAnalysisQuery,
+                analysis: ({ context, event }) => ({ ...context.analysis!, ...event.update }),
               }),
             },
             'analysis.close': 'closed',
-            // A fault sweep stands in the picture's place, so it covers nothing.
-            uncover: { guard: ({ event }) => event.hasOnCallResult, target: 'closed' },
           },
         },
       },

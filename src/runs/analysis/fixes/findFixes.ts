@@ -1,5 +1,4 @@
 import type { Diagnosis, Fix, FixReport } from '#engine/narration/fix.ts';
-import type { Command } from '#engine/simulation/kernel/types.ts';
 import { getLogFindings } from '#engine/simulation/log-evidence/finding.ts';
 import type { Harm } from '#engine/simulation/scenarios/harm.ts';
 import { getReplayOff } from '#engine/simulation/scenarios/logReplay.ts';
@@ -7,14 +6,12 @@ import { hasService } from '#engine/simulation/scenarios/services.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { inlineRandomFaults } from '../shrink.ts';
 import { findPastActions } from './actionFixes.ts';
-import { getEffectiveChanges, toChanges, toCommands, withChanges } from './changes.ts';
+import { toCommands } from './changes.ts';
 import { findSettingDeadline } from './deadline.ts';
-import { describeChanges, describeTrial } from './describeFix.ts';
 import { diagnoseRun, toUndiagnosed } from './diagnose.ts';
 import { isLogReplay, isUnprovenHarm, keepMeasured } from './logEvidence.ts';
 import { isBeyondFindings, leadWithLog, listLogTexts } from './logFindings.ts';
 import { getAmount, type RunSummary, rankHarms, summarizeRun } from './summary.ts';
-import { type Baseline, isHelpful, runTrial } from './trial.ts';
 
 const CAVEATS = {
   rule: 'This run follows the recorded decisions of a rule. A changed run would need other decisions, so no change can be tried.',
@@ -32,8 +29,6 @@ export type FixOptions = {
   readonly invariantId?: string | undefined;
   /** Also finds until when each shown fix can be made, which takes dozens of replays. */
   readonly hasDeadlines?: boolean | undefined;
-  /** What an on-call player did. The run is the one in which nobody acts. */
-  readonly playerCommands?: readonly Command[] | undefined;
 };
 
 /**
@@ -78,7 +73,7 @@ function* findHarmFixes(
   base: RunSummary | undefined,
 ): Generator<FixReport> {
   const { scenario, world } = original;
-  const report: FixReport = { failures: [], actions: [], playerFixes: [] };
+  const report: FixReport = { failures: [], actions: [] };
   if (harm === undefined) return yield report;
   const summarize = (other: Harm) => `${other.summarize(getAmount(original, other))}.`;
   const run = scenario.rule === undefined ? (base ?? toBaseRun(original)) : undefined;
@@ -100,13 +95,9 @@ function* withActions(
   { harm, failures }: LeadingDiagnosis,
   options: FixOptions,
 ): Generator<FixReport> {
-  yield { failures, actions: [], playerFixes: [] };
+  yield { failures, actions: [] };
   const baseline = { run, harm, invariantId: options.invariantId };
-  const report = {
-    failures,
-    actions: hasService(run.scenario) ? [] : findPastActions(baseline),
-    playerFixes: findPlayerFixes(baseline, options.playerCommands ?? []),
-  };
+  const report = { failures, actions: hasService(run.scenario) ? [] : findPastActions(baseline) };
   yield report;
   // A meter may show a peak that is over by the run's end.
   if (!options.hasDeadlines || getAmount(run, harm) === 0) return;
@@ -127,27 +118,3 @@ const mapFixes = (diagnosis: Diagnosis, map: (fix: Fix) => Fix): Diagnosis => ({
   fixes: diagnosis.fixes.map(map),
   foldedFixes: diagnosis.foldedFixes.map(map),
 });
-
-/** A player's changes need not be in the catalogue. Each is tried alone, and if none helps, all together. */
-function findPlayerFixes(baseline: Baseline, commands: readonly Command[]): readonly Fix[] {
-  const { scenario } = baseline.run;
-  const toFix = (tried: readonly Command[]): readonly Fix[] => {
-    const changes = getEffectiveChanges(toChanges(tried), baseline.run);
-    if (Object.keys(changes).length === 0) return [];
-    const trial = runTrial(baseline, withChanges(scenario, changes));
-    if (!isHelpful(trial)) return [];
-    const { description, ...described } = describeChanges(changes, baseline.run);
-    return [
-      {
-        ...described,
-        title: description.slice(0, -1),
-        outcome: trial.outcome,
-        effect: describeTrial(baseline, trial),
-        scenario: trial.scenario,
-        deadline: findSettingDeadline(baseline, changes),
-      },
-    ];
-  };
-  const singles = commands.flatMap((command) => toFix([command]));
-  return singles.length > 0 || commands.length < 2 ? singles : toFix(commands);
-}

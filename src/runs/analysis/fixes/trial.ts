@@ -1,7 +1,7 @@
 import type { StandardFix } from '#engine/failures/failure.ts';
 import { MAX_ANALYSED_EVENTS } from '#engine/simulation/scenarios/eventLimit.ts';
 import { type Harm, SEVERITY } from '#engine/simulation/scenarios/harm.ts';
-import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { releaseHeldTrace, withReleasableTrace } from './releaseTrace.ts';
 import {
   type Focus,
@@ -22,8 +22,6 @@ const MAX_TRADE_FACTOR = 10;
 const MAX_EVENT_FACTOR = 2;
 /** A longer replay doesn't keep its trace. */
 const MAX_KEPT_TRACE_EVENTS = 50_000;
-/** An on-call player must keep this share of the work. */
-const MIN_PLAYER_WORK_SHARE = 0.9;
 
 /** What a question is about. With a `focus`, it is about one case of that harm. */
 export type Target = { readonly harm: Harm; readonly focus?: Focus | undefined };
@@ -139,12 +137,3 @@ const isBadTrade = (other: Harm, target: Harm, before: RunSummary, after: RunSum
 /** One job less is never too little, unless it was the only one. */
 export const doesLessWork = (before: RunSummary, after: RunSummary, minShare: number): boolean =>
   before.work.some((done, index) => after.work[index]! < Math.min(minShare * done, Math.max(1, done - 1)));
-
-/** Whether a user's attempt to save a run does too little work, or violates another invariant. */
-export function isCheat(original: Scenario, attempt: Scenario, world: World): boolean {
-  const [before, after] = [summarizeRun(original, world), summarizeRun(attempt, world)];
-  return (
-    doesLessWork(before, after, MIN_PLAYER_WORK_SHARE) ||
-    after.violatedIds.some((id) => !before.violatedIds.includes(id))
-  );
-}

@@ -1,5 +1,4 @@
 import { formatMsInWords } from '#common/format/duration.ts';
-import { onCall } from '#engine/simulation/scenarios/onCall.ts';
 import { cutOff, leaderElectionScenario } from './define.ts';
 
 const cutAtMs = 10_000;
@@ -41,5 +40,3 @@ export const github2018 = leaderElectionScenario('github-2018', {
     { promise: 'noStaleWriteAccepted', is: 'broken', byMs: 25_000 },
   ],
 });
-
-export const github2018OnCall = onCall(github2018, 'atMostOneLeader', ['kill-leader', 'pause-leader', 'cut-off']);

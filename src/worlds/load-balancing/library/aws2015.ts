@@ -1,5 +1,4 @@
 import { formatMsInWords } from '#common/format/duration.ts';
-import { onCall } from '#engine/simulation/scenarios/onCall.ts';
 import { distributionScenario } from './define.ts';
 
 const cutAtMs = 8_000;
@@ -43,5 +42,3 @@ export const aws2015 = distributionScenario('aws-2015', {
     { promise: 'answeredInTime', is: 'broken', byMs: 30_000 },
   ],
 });
-
-export const aws2015OnCall = onCall(aws2015, 'answeredInTime', ['limit', 'budget', 'add-worker']);

@@ -1,4 +1,4 @@
-import { aws2015, aws2015OnCall } from './aws2015.ts';
+import { aws2015 } from './aws2015.ts';
 import { beTheDispatcher } from './beTheDispatcher.ts';
 import { breaker } from './breaker.ts';
 import { brokenWorker } from './brokenWorker.ts';
@@ -49,7 +49,6 @@ export const library = [
   errorsAtDeploy,
   scaleIn,
   aws2015,
-  aws2015OnCall,
   gmail2009,
   videoRhythm,
   tuneChecks,

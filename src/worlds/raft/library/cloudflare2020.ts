@@ -1,4 +1,3 @@
-import { onCall } from '#engine/simulation/scenarios/onCall.ts';
 import { replicatedQueueScenario } from './define.ts';
 
 const cutAtMs = 800;
@@ -37,5 +36,3 @@ export const cloudflare2020 = replicatedQueueScenario('cloudflare-2020', {
     { promise: 'committedNeverRewritten', is: 'kept' },
   ],
 });
-
-export const cloudflare2020OnCall = onCall(cloudflare2020, 'leaderUndisturbed', ['kill-leader', 'pre-vote', 'write']);

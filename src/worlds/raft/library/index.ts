@@ -1,6 +1,6 @@
 import { capConsistent, capStale, capTwoSides, capWait } from './cap.ts';
 import { chaosRaft } from './chaosRaft.ts';
-import { cloudflare2020, cloudflare2020OnCall } from './cloudflare2020.ts';
+import { cloudflare2020 } from './cloudflare2020.ts';
 import { diskHangs, diskHangsNoHeartbeats } from './diskHangs.ts';
 import { disruptive, disruptiveWithPreVote } from './disruptive.ts';
 import { elect } from './elect.ts';
@@ -70,7 +70,6 @@ export const library = [
   tooTight,
   chaosRaft,
   cloudflare2020,
-  cloudflare2020OnCall,
   killTheLeaderScripted,
   tuneElections,
   whoCanWin,

@@ -25,9 +25,6 @@ export type WorldScenarioIndex = {
   readonly entries: readonly ScenarioIndexEntry[];
 };
 
-/** On-call rounds are the only listed scenarios without a question of their own. */
-const ON_CALL_QUESTION = 'The outage is happening again. Can you stop it?';
-
 const tokenize = (text: string) => text.toLowerCase().match(/[\p{L}\d][\p{L}\d-]+/gu) ?? [];
 
 function createEntry(scenarios: readonly Scenario[]): ScenarioIndexEntry {
@@ -45,7 +42,7 @@ function createEntry(scenarios: readonly Scenario[]): ScenarioIndexEntry {
   return {
     headline: HEADLINES[firstPreset],
     question,
-    scenarios: scenarios.map(({ preset = '', title, question = ON_CALL_QUESTION }) => ({ preset, title, question })),
+    scenarios: scenarios.map(({ preset = '', title, question = '' }) => ({ preset, title, question })),
     keywords: [...words].filter((word) => word.length > 2 && !visibleWords.has(word)).join(' '),
   };
 }

@@ -1,6 +1,5 @@
 import { formatMsInWords } from '#common/format/duration.ts';
 import { inWords } from '#common/format/inWords.ts';
-import { onCall } from '#engine/simulation/scenarios/onCall.ts';
 import { workQueueScenario } from './define.ts';
 
 const slowAtMs = 10_000;
@@ -51,5 +50,3 @@ export const square2017 = workQueueScenario('square-2017', {
     { figure: 'calls', atMs: 60_000, min: 1_000 },
   ],
 });
-
-export const square2017OnCall = onCall(square2017, 'noJobLost', ['backoff', 'dead-letters', 'add-worker']);

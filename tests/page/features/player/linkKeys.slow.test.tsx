@@ -53,7 +53,8 @@ describe('the run', () => {
     expect(getRun().viewMicros).toBe(3_000_000);
   });
 
-  it.each(['be-the-dispatcher', 'on-call-square-2017'])('%s stays a round despite p=desk', async (preset) => {
+  it('a game stays a round despite p=desk', async () => {
+    const preset = 'be-the-dispatcher';
     await visit(`s=${preset}&p=desk`);
     expect(getRun()).toMatchObject({ isPlayground: false, scenario: { preset } });
   });

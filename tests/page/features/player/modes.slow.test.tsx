@@ -2,7 +2,6 @@ import { screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadCatalogue } from '#page/state/catalogues.ts';
-import { openDetails } from './controls.ts';
 import { expectPrimary, follow, open, setUpPlayer } from './player.tsx';
 
 const button = (name: string) => screen.findByRole('button', { name });
@@ -12,8 +11,8 @@ beforeAll(() => Promise.all([loadCatalogue('work-queue'), loadCatalogue('distrib
 setUpPlayer();
 
 describe('changing the mode', () => {
-  it.each(['be-the-dispatcher', 'on-call-square-2017'])('turns Auto off in %s', async (preset) => {
-    open(`s=${preset}`);
+  it('turns Auto off in a game', async () => {
+    open('s=be-the-dispatcher');
     await userEvent.click(await button('Not now'));
     expect(await screen.findByRole('button', { name: /^Time and speed/ })).not.toHaveTextContent('Auto');
   });
@@ -47,18 +46,5 @@ describe('changing the mode', () => {
     await userEvent.click(await button('Play the game'));
     await button('Start');
     expect(await stage()).toBe(before);
-  });
-
-  it('keeps the stage, its actions and Details mounted when the user leaves an on-call round', async () => {
-    open('s=on-call-square-2017');
-    const notNow = await button('Not now');
-    const actions = screen.getByRole('group', { name: 'What you can do' });
-    await openDetails('What if');
-    const before = [await stage(), screen.getByRole('complementary'), actions];
-    expect(screen.queryByRole('button', { name: 'Play' })).toBeNull();
-
-    await userEvent.click(notNow);
-    await button('Play');
-    for (const element of before) expect(element).toBeInTheDocument();
   });
 });

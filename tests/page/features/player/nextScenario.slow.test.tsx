@@ -1,12 +1,11 @@
 import { act, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { queryOnCallResult } from '#page/features/session/analysis/runAnalysisQueries.ts';
 import { loadCatalogue } from '#page/state/catalogues.ts';
 import { sendToPanel } from '#page/state/sidePanel/sidePanel.ts';
 import { preset } from '../session/testSession.tsx';
 import { openDetails } from './controls.ts';
-import { emulatePhone, follow, getRun, getSession, go, open, panel, setUpPlayer } from './player.tsx';
+import { emulatePhone, follow, getRun, go, open, panel, setUpPlayer } from './player.tsx';
 
 /* Nothing that the user opened for one scenario may hide the question of the next. */
 
@@ -94,15 +93,4 @@ it('a dialog closes on Back', async () => {
   await screen.findByRole('dialog');
   await go(-1);
   await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
-});
-
-it('an on-call round’s result does not come back after a visit to a comparison', async () => {
-  open('s=naive');
-  await screen.findAllByRole('banner');
-  const attempt = { original: getRun().scenario, violationMicros: 0, actions: [], end: 'lost', retry() {} } as const;
-  act(() => queryOnCallResult(getSession(), 'noJobLost', attempt));
-  await follow('s=noisy-tenant');
-  expect(getRun().opened.compare).toBeDefined();
-  await follow('s=naive');
-  await expectQuestion('naive');
 });

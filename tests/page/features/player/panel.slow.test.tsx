@@ -581,26 +581,6 @@ describe('the game', () => {
   });
 });
 
-describe('an on-call round', () => {
-  it('has its own primary button, no bet and no Undo, and can be tried again each time that it is lost', async () => {
-    open('s=on-call-square-2017');
-    for (let round = 0; round < 3; round++) {
-      await screen.findByRole('heading', { name: 'You are on call' });
-      expect(getPanel().querySelector('[aria-pressed]')).toBeNull();
-      expect(getPanel()).not.toHaveTextContent(/violated|The fix/);
-      await pressPrimary('Start');
-      screen.getByText('You can act twice');
-      button('Use backoff');
-      expect(screen.queryByRole('button', { name: 'Undo' })).toBeNull();
-      await playOn();
-      await panel().findByRole('region', { name: 'Nobody stopped it' });
-      button('Undo');
-      await expectPrimary('Back to the guide');
-      fireEvent.click(await screen.findByRole('button', { name: 'Try again' }));
-    }
-  });
-});
-
 it('a verdict names the moment of its numbers once the playhead has left it', async () => {
   open('s=naive');
   await betAndRun();

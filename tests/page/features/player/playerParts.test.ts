@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { getPlayerParts } from '#page/features/player/playerParts.ts';
 
 const FOUR_VIEWS = ['picture', 'messages', 'states', 'result'];
-const MODES = ['playground', 'scenario', 'comparison', 'text', 'goal', 'game', 'onCall'];
+const MODES = ['playground', 'scenario', 'comparison', 'text', 'goal', 'game'];
 
 const getParts = (situation: object) =>
   getPlayerParts({ mode: 'scenario', phase: 'run', screen: 'laptop', role: 'user', ...situation });
@@ -16,7 +16,6 @@ describe('each mode on a laptop', () => {
     ['text-only step', { mode: 'text', step: 'decided' }, ['lesson', 'none', [], false, 'none', 'none', 'page']],
     ['goal', { mode: 'goal', step: 'decided' }, ['lesson', 'none', FOUR_VIEWS, true, 'headline', 'full', 'guide']],
     ['game', { mode: 'game' }, ['tabs', 'none', ['picture'], false, 'none', 'none', 'none']],
-    ['on-call', { mode: 'onCall' }, ['tabs', 'all', FOUR_VIEWS, false, 'headline', 'round', 'guide']],
     ['embed', { role: 'embed' }, ['none', 'folded', FOUR_VIEWS, false, 'none', 'full', 'none']],
     [
       'projector',
@@ -56,10 +55,6 @@ test('a follower who may break a lesson’s run has the tools and the actions be
   expect(getParts({ step: 'undecided', role: 'follower' })).toMatchObject({ tools: 'folded', actions: 'all' });
 });
 
-test('an on-call round gets its status line with its verdict', () => {
-  expect(getParts({ mode: 'onCall', phase: 'verdict' }).hasStatus).toBe(true);
-});
-
 test('a projector has a caption and a timeline only during a run, and everything after Tools', () => {
   const bet = { step: 'undecided', screen: 'projector', phase: 'question', isPaused: true };
   expect(getParts({ ...bet, role: 'projector' })).toMatchObject({ hasMenus: false, hasCaption: false, time: 'none' });
@@ -79,7 +74,6 @@ test.each([
   ['a goal', { mode: 'goal', hasText: true }, true, 'none'],
   ['a bet', { phase: 'question', hasText: true }, false, 'ifChosen'],
   ['a follower', { mode: 'playground', role: 'follower' }, false, 'folded'],
-  ['an on-call round', { mode: 'onCall' }, false, 'folded'],
 ])('a phone’s dock and tools in %s', (_, situation, hasDock, tools) => {
   expect(getParts({ screen: 'phone', ...situation })).toMatchObject({
     title: expect.not.stringMatching('tabs'),

@@ -5,7 +5,6 @@ import { loadCatalogue } from '#page/state/catalogues.ts';
 import { closeWhy, useSidePanel } from '#page/state/sidePanel/sidePanel.ts';
 import { doEachJobOnce } from '#worlds/raft/teaching/choices.ts';
 import { preset } from '../session/testSession.tsx';
-import { openDetails, toggleDetails } from './controls.ts';
 import {
   betAndRun,
   emulatePhone,
@@ -169,24 +168,6 @@ describe('the status line', () => {
       expect(getStatus()).toBeNull();
     },
   );
-});
-
-describe('an on-call round’s result', () => {
-  const findFixes = () => panel().findByRole('region', { name: 'Nobody stopped it' });
-
-  it('covers the guide, gives way to Details, and closes with the primary button', async () => {
-    open('s=on-call-square-2017');
-    await userEvent.click(await screen.findByRole('button', { name: 'Start' }));
-    await playOn(() => !getRun().playing);
-    expect(await findFixes()).toHaveFocus();
-    await openDetails('Events');
-    expect(screen.queryByRole('region', { name: 'Nobody stopped it' })).toBeNull();
-    await toggleDetails();
-    const fixes = await findFixes();
-    await pressPrimary('Back to the guide');
-    expect(fixes).not.toBeInTheDocument();
-    panel().getByRole('button', { name: /^Why\?/ });
-  });
 });
 
 it('names a comparison’s sides before the run if its step has no bet', async () => {

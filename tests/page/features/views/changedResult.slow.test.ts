@@ -37,7 +37,6 @@ describe('the kind of drawing', () => {
     { run: 'another seed', id: 'naive', changes: { seed: 99 }, kind: 'outcomes' },
     { run: 'an added fault', id: 'naive', changes: { script: [KILL] }, kind: 'outcomes' },
     { run: 'a changed comparison', id: 'sticky-connections', changes: { script: [KILL] }, kind: 'facts' },
-    { run: 'an on-call round', id: 'on-call-square-2017', changes: {}, kind: 'outcomes' },
     { run: 'an imported log', id: 'naive', changes: { preset: IMPORTED_LOG_PRESET }, kind: 'outcomes' },
   ])('is $kind for $run', ({ id, changes, kind }) => {
     expect(getKind({ ...preset(id), ...changes })).toBe(kind);
@@ -79,7 +78,7 @@ describe('a changed scenario’s charts', () => {
     expect(counterfactualLabels).toEqual([]);
   });
 
-  it.each(['broker-dies', 'on-call-square-2017'])('don’t mark the scripted faults of %s', (id) => {
+  it.each(['broker-dies', 'square-2017'])('don’t mark the scripted faults of %s', (id) => {
     const session = createTestSession(id, { seed: 99 });
     session.getState().seek(session.getState().untilMicros);
     expect(readOutcomes(session).actions).toEqual([]);

@@ -1,23 +1,19 @@
 import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { Diagnosis, Fix, FixReport } from '#engine/narration/fix.ts';
+import type { Diagnosis, Fix } from '#engine/narration/fix.ts';
 import type { Answer } from '#engine/narration/why.ts';
 import { getSideScenario } from '#engine/simulation/scenarios/compare.ts';
 import { sideBySide } from '#engine/simulation/scenarios/sideBySide.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { setAnalysisWorkerFactory } from '#page/features/session/analysis/analysisClient.ts';
-import { queryOnCallResult } from '#page/features/session/analysis/runAnalysisQueries.ts';
-import { useRunAnalysisQuery } from '#page/features/session/analysis/useRunAnalysisQuery.ts';
 import { CanRevealAnswersContext } from '#page/features/session/answerReveal.ts';
 import { askWhy } from '#page/features/session/askWhy.ts';
-import RunAnalysis from '#page/features/why/analysis/RunAnalysis.tsx';
 import { TroubleshootLink } from '#page/features/why/TroubleshootLink.tsx';
 import { Why, type WhyProps } from '#page/features/why/Why.tsx';
 import { loadCatalogue } from '#page/state/catalogues.ts';
-import { closeRunAnalysis, closeWhy, useWhyQuery } from '#page/state/sidePanel/sidePanel.ts';
+import { closeWhy, useWhyQuery } from '#page/state/sidePanel/sidePanel.ts';
 import type { AnalysisRequest, AnalysisResponse } from '#runs/analysis/worker.ts';
-import type { Session } from '#runs/playback/session.ts';
 import { createTestSession, preset, renderWithSession } from '../session/testSession.tsx';
 
 /* These tests script the workers' responses. `runAnalysis.slow.test.tsx` uses the real diagnosis. */
@@ -42,7 +38,6 @@ beforeEach(() => {
   });
 });
 afterEach(() => {
-  act(closeRunAnalysis);
   act(closeWhy);
 });
 
@@ -89,13 +84,8 @@ const createDiagnosis = (changes: Partial<Diagnosis> = {}): Diagnosis => ({
 });
 
 function Answers({ place }: Pick<WhyProps, 'place'>) {
-  const [runAnalysis, why] = [useRunAnalysisQuery(), useWhyQuery()];
-  return (
-    <>
-      {runAnalysis && <RunAnalysis query={runAnalysis} onOpen={onOpen} />}
-      {why && <Why query={why} place={place} onOpen={onOpen} />}
-    </>
-  );
+  const why = useWhyQuery();
+  return why && <Why query={why} place={place} onOpen={onOpen} />;
 }
 
 function renderAnswers(scenario = naive, canRevealAnswers = true, place: WhyProps['place'] = 'panel') {
@@ -118,42 +108,19 @@ const STEPS: Answer = {
   steps: [{ text: 'Job 1 failed.', entryIds: [] }],
 };
 
-function sendReport(changes: Partial<FixReport>, isFinal = true): void {
-  const report = { failures: [createDiagnosis()], actions: [], playerFixes: [], ...changes };
-  act(() => lastWorker().emit({ kind: 'fixes', id: getRequestId(), report, isFinal }));
-}
-
 function sendAnswer(answer: Answer, worker = lastWorker(), isFinal = true): void {
   const { id } = worker.request as { id: number };
   act(() => worker.emit({ kind: 'explained', id, answer, isFinal }));
 }
 
-function askAfterRound(session: Session): void {
-  const attempt = { original: naive, violationMicros: 3e6, actions: [], end: 'lost', retry() {} } as const;
-  act(() => queryOnCallResult(session, 'noJobLost', attempt));
-}
-
-type Show = (failures: readonly Diagnosis[]) => void;
-
-const showFixes: Show = (failures) => {
-  const session = renderAnswers();
-  askAfterRound(session);
-  sendReport({ failures });
-};
-
-const showWhy: Show = (failures) => {
+function show(failures: readonly Diagnosis[]): void {
   const session = renderAnswers();
   act(() => askWhy(session, { kind: 'run' }));
   sendAnswer(STEPS);
   sendAnswer({ ...STEPS, failures });
-};
+}
 
 describe('numbers that don’t end at the playhead', () => {
-  it('name the whole run in an on-call round’s result', () => {
-    showFixes([createDiagnosis()]);
-    expect(screen.getByRole('region')).toHaveTextContent(/In the whole run of 40 s9 jobs were lost/);
-  });
-
   it('name their periods in “Why?”: the fixes always, and the harm after rewinding', async () => {
     const session = renderAnswers();
     act(() => askWhy(session, { kind: 'run' }));
@@ -166,10 +133,7 @@ describe('numbers that don’t end at the playhead', () => {
   });
 });
 
-describe.for([
-  ['an on-call round’s result', showFixes],
-  ['“Why?”', showWhy],
-] as const)('the diagnosis in %s', ([, show]) => {
+describe('the diagnosis', () => {
   it('gives a fix’s settings, effect and price, and the vendor’s key with its limit but no value', () => {
     show([createDiagnosis()]);
     expect(getTryButton(2).parentElement!.textContent.trim()).toBe(
@@ -216,76 +180,20 @@ describe.for([
     expect(block).toContainElement(getTryButton(9));
     expect(block).not.toContainElement(getTryButton(2));
   });
-});
 
-describe('an on-call round’s result', () => {
-  it('begins with the failure’s name, and then gives the cause, the advice and the fixes', () => {
-    showFixes([createDiagnosis({ advice: 'Retry them.' })]);
-    expect(screen.getByRole('region')).toHaveTextContent(
-      /If nobody actsAt-most-once delivery.*9 jobs were lost\. Nobody retries\.Retry them\..*Use 2 workers.*Use 5 workers/,
-    );
-  });
-
-  it('folds weaker and rejected fixes, and compares a fix with the run', async () => {
+  it('has weaker and rejected fixes one press away, and compares a fix with the run', async () => {
     const rejectedFixes = [{ title: 'Retry at once', reason: 'It backfires.' }];
-    showFixes([createDiagnosis({ foldedFixes: [createFix(8)], rejectedFixes })]);
-    expect(getTryButton(5)).toBeVisible();
+    show([createDiagnosis({ foldedFixes: [createFix(8)], rejectedFixes })]);
     expect(getTryButton(8)).not.toBeVisible();
     expect(screen.getByText('It backfires.')).not.toBeVisible();
-    await userEvent.click(screen.getByText('Fixes that don’t work here (1)'));
+    await userEvent.click(screen.getByText('More'));
     expect(screen.getByText('It backfires.')).toBeVisible();
 
-    await userEvent.click(screen.getByText('More fixes (1)'));
     await userEvent.click(getTryButton(8));
     const [opened, viewMicros] = onOpen.mock.lastCall!;
     expect(getSideScenario(opened, 'first').parameters).toEqual(naive.parameters);
     expect(opened.compare.second).toEqual({ label: 'Workers: 8', parameters: { workers: 8 } });
     expect(viewMicros).toBe(5_000_000);
-  });
-
-  function ask() {
-    const session = renderAnswers();
-    askAfterRound(session);
-    return session;
-  }
-
-  it('takes the focus, and announces the failure when it arrives', () => {
-    ask();
-    expect(screen.getByRole('region', { name: 'Nobody stopped it' })).toHaveFocus();
-    expect(screen.getByRole('status')).toHaveTextContent(/^Looking for the cause …$/);
-    sendReport({});
-    expect(screen.getByRole('status')).toHaveTextContent(
-      /^Nobody stopped it\. At-most-once delivery\. 9 jobs were lost\. 2 fixes\.$/,
-    );
-  });
-
-  it('asks for deadlines, and shows those of the fixes and of an operator’s actions', () => {
-    ask();
-    expect(lastWorker().request).toMatchObject({ options: { hasDeadlines: true } });
-    const failures = [createDiagnosis({ fixes: [createFix(2, { deadline })] })];
-    sendReport({ failures, actions: [{ ...restart, deadline }] });
-    for (const title of ['Use 2 workers', restart.title])
-      expect(within(screen.getByText(title).closest('li')!).getByText(deadline.text)).toBeVisible();
-  });
-
-  it('keeps the focus on a fix while the rest of the answer arrives', () => {
-    ask();
-    sendReport({}, false);
-    act(() => getTryButton(5).focus());
-    sendReport({ actions: [restart] });
-    expect(getTryButton(5)).toHaveFocus();
-  });
-
-  it('ends its worker when the run changes, when it closes, and when it is complete', async () => {
-    const session = ask();
-    act(() => session.getState().perform({ do: 'crash', target: 'worker-1' }));
-    expect(screen.queryByRole('region')).toBeNull();
-    askAfterRound(session);
-    await userEvent.keyboard('{Escape}');
-    askAfterRound(session);
-    expect(workers.map(({ isStopped }) => isStopped)).toEqual([true, true, false]);
-    sendReport({});
-    expect(lastWorker().isStopped).toBe(true);
   });
 });
 

@@ -9,7 +9,7 @@ import { setAnalysisWorkerFactory } from '#page/features/session/analysis/analys
 import { useRunAnalysisQuery } from '#page/features/session/analysis/useRunAnalysisQuery.ts';
 import { CanRevealAnswersContext } from '#page/features/session/answerReveal.ts';
 import { askWhy } from '#page/features/session/askWhy.ts';
-import RunAnalysis from '#page/features/why/analysis/RunAnalysis.tsx';
+import WeakSpotResults from '#page/features/why/analysis/WeakSpotResults.tsx';
 import { Why } from '#page/features/why/Why.tsx';
 import { loadCatalogue } from '#page/state/catalogues.ts';
 import { closeRunAnalysis, useSidePanel, useWhyQuery } from '#page/state/sidePanel/sidePanel.ts';
@@ -30,7 +30,7 @@ function Sheet({ onOpen }: { readonly onOpen: (scenario: Scenario, viewMicros?: 
   const why = useWhyQuery();
   return (
     <>
-      {query && <RunAnalysis query={query} onOpen={onOpen} />}
+      {query && <WeakSpotResults query={query} onOpen={onOpen} />}
       {why && <Why query={why} place="panel" onOpen={onOpen} />}
     </>
   );

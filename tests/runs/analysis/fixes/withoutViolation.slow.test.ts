@@ -35,7 +35,7 @@ describe('a run that violates no invariant', () => {
   test('a run that goes well has no harm and no fixes', () => {
     const report = loadReport('kafka-poison-220');
     const calm = { ...report, parameters: { ...report.parameters, poisonItems: [] } };
-    expect(getFixReport(calm)).toEqual({ failures: [], actions: [], playerFixes: [] });
+    expect(getFixReport(calm)).toEqual({ failures: [], actions: [] });
   });
 });
 

@@ -47,7 +47,7 @@ const CORRECTIONS: readonly Correction[] = [
   {
     since: 4,
     world: 'leader-election',
-    presets: ['two-leaders', 'cut-off-with-lease', 'naive-heartbeat', 'bully', 'github-2018', 'on-call-github-2018'],
+    presets: ['two-leaders', 'cut-off-with-lease', 'naive-heartbeat', 'bully', 'github-2018'],
   },
   // Job ids are not reused after a restart or a wiped disk.
   { since: 4, world: 'distribution', commands: ['restart'], targetKind: 'clients' },

@@ -6,6 +6,7 @@ import type { CustomCard, CustomLesson } from '#engine/simulation/scenarios/cust
 import type { JsonObject } from '#engine/simulation/scenarios/json.ts';
 import { escapeMarkup } from '#engine/simulation/scenarios/lessonText.ts';
 import { toCurrentFormat } from '#engine/simulation/scenarios/migrations/lessonFormat.ts';
+import { migratePresetId } from '#engine/simulation/scenarios/migrations/onCallRounds.ts';
 import { isLanguageTag } from '#engine/simulation/scenarios/shape.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { asSentence } from '#engine/simulation/scenarios/validation.ts';
@@ -62,7 +63,7 @@ async function loadCard(card: CustomCard | string, lesson: CustomLesson): Promis
   // A run inherits the lesson's author and language. Only a scenario needs a valid language tag.
   const { by, lang } = lesson;
   const own: JsonObject = { ...(by && { by }), ...(lang && isLanguageTag(lang) && { lang }), ...card.run };
-  const run = { preset: typeof own.preset === 'string' ? own.preset : '', own };
+  const run = { preset: typeof own.preset === 'string' ? migratePresetId(own.preset) : '', own };
   const checked = await loadStepScenario(run);
   // The reader can still read the text, and go on.
   if (!checked.ok)

@@ -21,14 +21,13 @@ import { useIsViolated } from '../details/useDetails.ts';
 import { useNavigationContext } from '../navigationContext.ts';
 import type { StageViewState } from '../stage/useStageView.ts';
 import type { Commands } from '../useCommands.ts';
-import type { Round } from '../useRound.ts';
 import { getViewItems } from './ViewSwitch.tsx';
 import { useProgramHref, useTourHref } from './worldLinks.ts';
 
 export type MoreMenuProps = {
   readonly view: StageViewState;
   readonly commands: Commands;
-  readonly round: Round['kind'];
+  readonly isGame: boolean;
   readonly hasShare: boolean;
   readonly hasBuild: boolean;
   readonly hasTour: boolean;
@@ -47,7 +46,7 @@ export default function MoreMenuItems({
   open,
   view,
   commands,
-  round,
+  isGame,
   hasShare,
   hasBuild,
   hasTour,
@@ -65,7 +64,7 @@ export default function MoreMenuItems({
   const violation = useIsViolated() ? 'A guarantee is violated.' : undefined;
   const { scenario, isPlayground } = session.getState();
   const log = useRememberedLog(scenario.start);
-  const controlsRun = !isFollowing && round === undefined && view.offered.length > 0;
+  const controlsRun = !isFollowing && !isGame && view.offered.length > 0;
   const areKeysOn = areSingleKeysEnabled();
   const repository = getRepositoryLinks();
 

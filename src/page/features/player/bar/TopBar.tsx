@@ -54,7 +54,7 @@ export const TopBar = memo(function TopBar(props: TopBarProps) {
     theme,
     ...menu
   } = props;
-  const { view, commands, round } = menu;
+  const { view, commands, isGame } = menu;
   const hasRunMenus = hasMenus && !hasProgram;
   const live = useLiveSession();
   const isPhone = useIsPhone();
@@ -114,7 +114,7 @@ export const TopBar = memo(function TopBar(props: TopBarProps) {
           hasShare={isCrowded}
           hasBuild={!hasBuildLink && title !== 'lesson'}
           hasTour={!hasTourLink && title !== 'lesson'}
-          hasScenarios={hasScenarioList || round === 'game'}
+          hasScenarios={hasScenarioList || isGame}
         />
       )}
       {!hasRunMenus && isProjected && (

@@ -37,7 +37,7 @@ export default function ComparisonView({ second, isPhone }: ComparisonViewProps)
   const hasRoomForBoth = useMediaQuery(WIDE_WINDOW) || fitsHalfStage;
   const showsBoth = (useSession((state) => state.showsBoth) ?? hasRoomForBoth) && !isPhone;
   // Above the fault sweep, the two pictures need all of the height.
-  const isSweepOpen = useRunAnalysisQuery()?.question === 'vulnerabilities';
+  const isSweepOpen = useRunAnalysisQuery() !== undefined;
   const hasChart = showsBoth && fitsHalfStage && !isSweepOpen;
 
   useBetSide(!showsBoth);

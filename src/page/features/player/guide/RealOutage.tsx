@@ -1,7 +1,4 @@
-import { onCallPreset } from '#engine/simulation/scenarios/onCall.ts';
 import { findOutage } from '#worlds/registry/outages.ts';
-import { getLoadedPreset } from '../../../state/catalogues.ts';
-import { LinkButton } from '../../../ui/index.ts';
 import styles from './text.module.css';
 
 export type RealOutageProps = { readonly preset: string | undefined };
@@ -11,20 +8,16 @@ export function RealOutage({ preset }: RealOutageProps) {
   const outage = findOutage(preset);
   if (outage === undefined) return null;
   const { company: at, date, report, differences: different } = outage;
-  const round = getLoadedPreset(onCallPreset(outage.preset));
   return (
-    <>
-      <details className={styles.outage}>
-        <summary>What was different</summary>
-        <p>{different}</p>
-        <p>
-          {at}, {date}:{' '}
-          <a href={report.url} rel="noreferrer">
-            {report.title}
-          </a>
-        </p>
-      </details>
-      {round && <LinkButton href={`#/play?s=${round.preset}`}>You are on call: stop it</LinkButton>}
-    </>
+    <details className={styles.outage}>
+      <summary>What was different</summary>
+      <p>{different}</p>
+      <p>
+        {at}, {date}:{' '}
+        <a href={report.url} rel="noreferrer">
+          {report.title}
+        </a>
+      </p>
+    </details>
   );
 }

@@ -4,7 +4,6 @@ import type { VerdictFix } from '#engine/curriculum/verdict.ts';
 import { getErrorGroups } from '#engine/simulation/log-evidence/errorGroup.ts';
 import { getLogFindings } from '#engine/simulation/log-evidence/finding.ts';
 import { isIncompleteReplay } from '#engine/simulation/log-evidence/incompleteReplay.ts';
-import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
 import { getQuestionPreset, hasBet, readBet, saveBet } from '../../../state/bets.ts';
 import { isRound } from '../../../state/gameRound.ts';
 import { useRememberedLog } from '../../../state/importedLogStore.ts';
@@ -35,7 +34,7 @@ import { useVerdicts } from './useVerdicts.ts';
 
 export type RunPanelProps = {
   /** Undefined if the scenario's menu has the title already. */
-  readonly title: string | undefined;
+  readonly title?: string | undefined;
   /** The text to read before the bet. */
   readonly reading?: ReactNode;
   /** `required` keeps the primary button off until the user has chosen an answer; `optional` also offers to skip. */
@@ -83,7 +82,7 @@ export function RunPanel(props: RunPanelProps) {
   const isGame = isRound(opened);
   const isVote = useIsVoteRun();
   const change = useIsSharedRun() ? 'This run was changed' : 'You changed this run';
-  const isBetValid = betting !== 'none' && !isGame && !isOnCall(opened) && hasBet(opened, scenario);
+  const isBetValid = betting !== 'none' && !isGame && hasBet(opened, scenario);
 
   const run = useRunPhase(reading && !props.opensAtBet ? 'read' : 'bet');
   const openBet = () => {
@@ -268,7 +267,7 @@ export function RunPanel(props: RunPanelProps) {
             verdicts={loaded.verdicts}
             scenario={finished.scenario}
             moment={moment}
-            bet={wasAsked && !isOnCall(opened) ? { scenario: opened, bet: judgedBet } : undefined}
+            bet={wasAsked ? { scenario: opened, bet: judgedBet } : undefined}
             closerLook={props.closerLook}
             hidesFix={props.hidesFix}
             isFixNext={props.isFixNext}
@@ -305,7 +304,6 @@ export function RunPanel(props: RunPanelProps) {
         <span role="status">
           {phase === 'verdict' &&
             wasAsked &&
-            !isOnCall(opened) &&
             right &&
             (judgedBet?.right
               ? 'You picked the right answer.'

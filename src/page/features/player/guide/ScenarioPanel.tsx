@@ -1,7 +1,6 @@
 import { useEffect, useMemo } from 'react';
 import type { Phase } from '#engine/curriculum/step.ts';
 import type { VerdictFix } from '#engine/curriculum/verdict.ts';
-import { findGuardedTitle, isOnCall } from '#engine/simulation/scenarios/onCall.ts';
 import { findReplayKind } from '#tools/config-check/replayTexts.ts';
 import { lessonDefaults } from '#worlds/registry/workshops/lessonDefaults.prepared.ts';
 import { getCatalogue, getLoadedPreset } from '../../../state/catalogues.ts';
@@ -61,9 +60,6 @@ export function ScenarioPanel() {
   return (
     <RunPanel
       key={key}
-      title={
-        isOnCall(opened) ? `Protect this guarantee: ${findGuardedTitle(session.getState().world, opened)}` : undefined
-      }
       betting="optional"
       links={<PanelLink onPress={openWorkshop}>{`Workshop ${workshop.number}`}</PanelLink>}
       getExits={(fix) => ({ next: getNext(fix) })}

@@ -1,5 +1,4 @@
 import { useStore } from 'zustand';
-import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
 import { isStep } from '#engine/simulation/scenarios/stageActions.ts';
 import type { Session } from '#runs/playback/session.ts';
 import type { SessionState } from '#runs/playback/types.ts';
@@ -20,7 +19,7 @@ import { togglePlayback } from '../../timeline/togglePlayback.ts';
 /** Whether the run's result depends on what the user has yet to do, so there is none to skip to. */
 function needsUser({ world, opened, marks }: SessionState): boolean {
   const awaited = opened.shownWhen?.after;
-  if (isRound(opened) || isOnCall(opened) || isStep(world, awaited)) return true;
+  if (isRound(opened) || isStep(world, awaited)) return true;
   return awaited !== undefined && !marks.some(({ command, missed }) => command.do === awaited && !missed);
 }
 

@@ -1,7 +1,6 @@
 import { useEffect, useLayoutEffect, useReducer, useState } from 'react';
 import { transition } from 'xstate';
 import type { Phase } from '#engine/curriculum/step.ts';
-import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
 import type { SessionState } from '#runs/playback/types.ts';
 import { getQuestionPreset, hasBet } from '../../../state/bets.ts';
 import { isRound, isRoundOver } from '../../../state/gameRound.ts';
@@ -24,7 +23,7 @@ function decideByQuestion(state: SessionState): Decision {
   if (isRound(opened)) return isRoundOver(state) ? { isRevealed: true } : undefined;
   const isUnchanged = hasBet(opened, scenario);
   const isRevealed = isAnswerRevealed(opened, state);
-  if (isRevealed && (isUnchanged || isOnCall(opened))) return { isRevealed };
+  if (isRevealed && isUnchanged) return { isRevealed };
   // The awaited action extends the run, so it is never too late for it.
   return viewMicros >= untilMicros && !(isUnchanged && findAwaitedAction(state)) ? { isRevealed } : undefined;
 }

@@ -1,13 +1,10 @@
-import type { RunAnalysisQuery } from '../../../state/sidePanel/runAnalysisQuery.ts';
 import type { OpenDetails } from '../../../state/sidePanel/sidePanel.machine.ts';
 import { useSidePanel, useWhyQuery } from '../../../state/sidePanel/sidePanel.ts';
 import type { WhyQuery } from '../../../state/sidePanel/whyQuery.ts';
 import { lazyComponent, useIsPhone } from '../../../ui/index.ts';
 import { Card } from '../../cards/lazyCard.ts';
-import { useRunAnalysisQuery } from '../../session/analysis/useRunAnalysisQuery.ts';
 import { useSession } from '../../session/useSession.ts';
 import { Why } from '../../why/lazyWhy.ts';
-import { RunAnalysis } from '../lazyRunAnalysis.ts';
 import { useNavigationContext } from '../navigationContext.ts';
 
 export const Details = lazyComponent('the details', () => import('../details/Details.tsx'));
@@ -18,22 +15,18 @@ export type CoverState = {
   readonly why?: WhyQuery | undefined;
   readonly hasCard?: boolean;
   readonly details?: OpenDetails | undefined;
-  readonly onCallResult?: RunAnalysisQuery;
 };
 
 /** Undefined while nothing covers the panel. On a phone, *Details* is a sheet instead. */
 export function useCover(openDetails: OpenDetails | undefined, isGame: boolean): CoverState | undefined {
   const isPhone = useIsPhone();
   const why = useWhyQuery();
-  const analysis = useRunAnalysisQuery();
   const details = isPhone ? undefined : openDetails;
   const hasCard = useSidePanel(({ card }) => card !== undefined) && !isGame;
-  if (why || hasCard || details) return { why, hasCard, details };
-  if (isGame) return undefined;
-  return analysis?.question === 'onCall' ? { onCallResult: analysis } : undefined;
+  return why || hasCard || details ? { why, hasCard, details } : undefined;
 }
 
-export function Cover({ why, hasCard, details, onCallResult }: CoverState) {
+export function Cover({ why, hasCard, details }: CoverState) {
   const { openScenario } = useNavigationContext();
   const isPlayground = useSession((state) => state.isPlayground);
   const isSheet = useIsPhone() && isPlayground;
@@ -43,7 +36,6 @@ export function Cover({ why, hasCard, details, onCallResult }: CoverState) {
       {why && <Why query={why} place="panel" onOpen={openScenario} />}
       {hasCard && !why && <Card />}
       {details && <Details opened={details} isHidden={why !== undefined || hasCard === true} />}
-      {onCallResult && <RunAnalysis query={onCallResult} onOpen={openScenario} />}
     </>
   );
 }

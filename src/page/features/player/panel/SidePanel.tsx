@@ -1,10 +1,9 @@
-import { type ReactNode, useCallback, useLayoutEffect, useRef } from 'react';
+import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import { usePositionStore } from '../../../state/positionStore.ts';
 import { sendToPanel } from '../../../state/sidePanel/sidePanel.ts';
 import { Button, ChevronLeftIcon, ChevronRightIcon, cx, IconButton, useIsPhone } from '../../../ui/index.ts';
 import { getPanelButton, usePanelStore } from '../../lessons/panelStore.ts';
 import { useIsPlainProjector } from '../../lessons/projectorContext.ts';
-import { useRunAnalysisQuery } from '../../session/analysis/useRunAnalysisQuery.ts';
 import { MoreBelow, useOverflowMark } from '../../session/layout/MoreBelow.tsx';
 import { PanelBoundary } from '../../session/PanelBoundary.tsx';
 import { MoreToggle } from '../guide/MoreToggle.tsx';
@@ -35,7 +34,7 @@ export function SidePanel({
 }: SidePanelProps) {
   const isPhone = useIsPhone();
   const isCovered = cover !== undefined;
-  const uncover = useUncover(isCovered);
+  useUncoverAction(isCovered);
   const showsDetails = usePanelDetails(({ isOpen }) => isOpen) && !isCovered;
   const showsCover = isCovered || showsDetails;
   const isHidden = panel === 'none' && !isCovered;
@@ -83,7 +82,7 @@ export function SidePanel({
               <GuideButtons
                 hasVerdict={hasVerdict}
                 hasMoreToggle={!isPhone || time !== 'following'}
-                hasPrimary={time !== 'round' && !isHidden}
+                hasPrimary={!isHidden}
                 onToggleTools={onToggleTools}
               />
             )}
@@ -92,16 +91,15 @@ export function SidePanel({
   );
 }
 
-/** Returns the function that closes every cover. While there is one, the primary button and a clicker call it too. */
-function useUncover(isCovered: boolean): () => void {
-  const hasOnCallResult = useRunAnalysisQuery()?.question === 'onCall';
-  const uncover = useCallback(() => sendToPanel({ type: 'uncover', hasOnCallResult }), [hasOnCallResult]);
+const uncover = () => sendToPanel({ type: 'uncover' });
+
+/** While there is a cover, the primary button and a clicker close it. */
+function useUncoverAction(isCovered: boolean): void {
   useLayoutEffect(() => {
     if (!isCovered) return;
     usePanelStore.setState({ uncover: { label: 'Back to the guide', onPress: uncover } });
     return () => usePanelStore.setState({ uncover: undefined });
-  }, [isCovered, uncover]);
-  return uncover;
+  }, [isCovered]);
 }
 
 type GuideButtonsProps = Pick<SidePanelProps, 'onToggleTools'> & {
@@ -111,7 +109,7 @@ type GuideButtonsProps = Pick<SidePanelProps, 'onToggleTools'> & {
   readonly hasMoreToggle: boolean;
 };
 
-/** The buttons that the guide has set with `usePanelControls`. An on-call round has its own primary button. */
+/** The buttons that the guide has set with `usePanelControls`. */
 function GuideButtons({ hasPrimary, hasVerdict, hasMoreToggle, onToggleTools }: GuideButtonsProps) {
   const isPlainProjector = useIsPlainProjector();
   const state = usePanelStore();

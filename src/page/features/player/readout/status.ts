@@ -1,5 +1,4 @@
 import type { Phase } from '#engine/curriculum/step.ts';
-import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
 import type { Session } from '#runs/playback/session.ts';
 import type { SessionState } from '#runs/playback/types.ts';
 import { hasBet } from '../../../state/bets.ts';
@@ -24,7 +23,7 @@ export function isRunUndecided(state: SessionState, phase: Phase | undefined, ta
   if (isPlayground) return false;
   // After a wrong option, *Why?* would name the right one.
   if (!hasBegun(state) || task === 'choice') return true;
-  return phase !== 'verdict' && (task === 'goal' || isRound(opened) || isOnCall(opened) || hasBet(opened, scenario));
+  return phase !== 'verdict' && (task === 'goal' || isRound(opened) || hasBet(opened, scenario));
 }
 
 /** One side's status at its playhead: a state such as an outage, or else its first violated guarantee. */

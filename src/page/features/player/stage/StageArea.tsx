@@ -1,13 +1,14 @@
 import type { ReactNode } from 'react';
-import { cx, useIsPhone } from '../../../ui/index.ts';
+import { cx, lazyComponent, useIsPhone } from '../../../ui/index.ts';
 import { useRunAnalysisQuery } from '../../session/analysis/useRunAnalysisQuery.ts';
 import { useIsVoteRun } from '../../session/useIsVoteRun.ts';
-import { RunAnalysis } from '../lazyRunAnalysis.ts';
 import { useNavigationContext } from '../navigationContext.ts';
 import { setStageSlot } from '../previewSlots.ts';
 import { RunView } from './RunView.tsx';
 import styles from './StageArea.module.css';
 import type { StageViewState } from './useStageView.ts';
+
+const WeakSpotResults = lazyComponent('the answer', () => import('../../why/analysis/WeakSpotResults.tsx'));
 
 type StageAreaProps = {
   readonly view: StageViewState;
@@ -28,9 +29,9 @@ export function StageArea({ view, canSeek, hasSweep, children }: StageAreaProps)
         <RunView view={view.current} isSmall={isPhone} canSeek={canSeek} />
         {children}
       </div>
-      {hasSweep && analysis?.question === 'vulnerabilities' && (
+      {hasSweep && analysis && (
         <div className={cx(!isPhone && styles.sweep)}>
-          <RunAnalysis query={analysis} onOpen={openScenario} />
+          <WeakSpotResults query={analysis} onOpen={openScenario} />
         </div>
       )}
     </div>

@@ -1,4 +1,3 @@
-import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { openDetails } from '../../../state/sidePanel/sidePanel.ts';
 import { Button, useIsPhone } from '../../../ui/index.ts';
@@ -9,7 +8,7 @@ import styles from './ToolRow.module.css';
 export function EditActionsButton() {
   const isPhone = useIsPhone();
   const { isFollowing } = useFollowing();
-  const hasAction = useSession(({ marks, scenario }) => !isOnCall(scenario) && marks.some(({ own }) => own));
+  const hasAction = useSession(({ marks }) => marks.some(({ own }) => own));
   if (!hasAction || isFollowing) return null;
   return (
     <Button

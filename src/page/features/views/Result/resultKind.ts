@@ -1,4 +1,3 @@
-import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
 import type { SessionState } from '#runs/playback/types.ts';
 import { IMPORTED_LOG_PRESET } from '#worlds/registry/worldIndex.ts';
 import { getLoadedPreset } from '../../../state/catalogues.ts';
@@ -16,8 +15,8 @@ export function getResultKind(
   if (isPlayground) return 'outcomes';
   // The outcome charts show only one run.
   if (stepEvidence !== undefined || scenario.compare !== undefined) return 'facts';
-  // Lanes would show the faults that an on-call round asks for, and only a few of a log's jobs.
-  if (isOnCall(scenario) || scenario.preset === IMPORTED_LOG_PRESET) return 'outcomes';
+  // Lanes would show only a few of a log's jobs.
+  if (scenario.preset === IMPORTED_LOG_PRESET) return 'outcomes';
   const preset = getLoadedPreset(scenario.preset);
   return preset === undefined || differsFromBaseline(preset, scenario) ? 'outcomes' : 'facts';
 }

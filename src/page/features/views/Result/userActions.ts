@@ -2,7 +2,6 @@ import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { Command, Micros } from '#engine/simulation/kernel/types.ts';
 import { liftsJobLimit } from '#engine/simulation/scenarios/jobLimit.ts';
 import { sortedJson } from '#engine/simulation/scenarios/json.ts';
-import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
 import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import type { SessionState } from '#runs/playback/types.ts';
 import { IMPORTED_LOG_PRESET } from '#worlds/registry/worldIndex.ts';
@@ -15,8 +14,7 @@ const toKey = (atMicros: Micros, { do: verb, parameter, target }: Command | Scen
 
 /** The scenario as its author wrote it. A link doesn't say whose its entries are, so those that its preset lacks are the user's. */
 function getAuthored(opened: Scenario): Scenario {
-  const bringsOwnScript = opened.preset === IMPORTED_LOG_PRESET || isOnCall(opened);
-  return (bringsOwnScript ? undefined : getQuestionPreset(opened)) ?? opened;
+  return (opened.preset === IMPORTED_LOG_PRESET ? undefined : getQuestionPreset(opened)) ?? opened;
 }
 
 function findUserActionKeys({ world, opened, scenario }: Run): ReadonlySet<string> {

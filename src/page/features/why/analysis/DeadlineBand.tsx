@@ -1,23 +1,14 @@
 import type { CSSProperties } from 'react';
 import type { Deadline } from '#engine/narration/fix.ts';
 import type { Micros } from '#engine/simulation/kernel/types.ts';
-import { cx, formatDuration } from '../../../ui/index.ts';
-import { useIsSharedRun, useSession } from '../../session/useSession.ts';
+import { formatDuration } from '../../../ui/index.ts';
+import { useSession } from '../../session/useSession.ts';
 import styles from './DeadlineBand.module.css';
 
-export type DeadlineBandProps = {
-  readonly deadline: Deadline;
-  /** When an on-call round's guarantee is violated if nobody acts. */
-  readonly violationMicros?: Micros | undefined;
-  /** When the player made this change, if they did. */
-  readonly playerMicros?: Micros | undefined;
-};
-
 /** The period in which a fix works, in words and on the run's timeline. It fades out where the fix helps only partly. */
-export function DeadlineBand({ deadline, violationMicros, playerMicros }: DeadlineBandProps) {
+export function DeadlineBand({ deadline }: { readonly deadline: Deadline }) {
   const endMicros = useSession((state) => state.untilMicros);
-  const player = useIsSharedRun() ? 'the room' : 'you';
-  const span = (from: Micros, until = from) =>
+  const span = (from: Micros, until: Micros) =>
     ({ '--from': Math.min(1, from / endMicros), '--until': Math.min(1, until / endMicros) }) as CSSProperties;
   return (
     <>
@@ -36,12 +27,6 @@ export function DeadlineBand({ deadline, violationMicros, playerMicros }: Deadli
               style={{ ...span(late[index - 1]?.atMicros ?? deadline.untilMicros, atMicros), opacity: 0.6 * share }}
             />
           ))}
-          {violationMicros !== undefined && <span className={styles.violation} style={span(violationMicros)} />}
-          {playerMicros !== undefined && (
-            <span className={cx(styles.own, playerMicros > 0.8 * endMicros && styles.atEnd)} style={span(playerMicros)}>
-              {player}
-            </span>
-          )}
         </div>
         <span aria-hidden="true">{formatDuration(endMicros)}</span>
       </div>

@@ -1,7 +1,7 @@
 import type { CSSProperties } from 'react';
 import type { SingleFault } from '#runs/analysis/faultSweep/singleFault.ts';
 import type { VulnerabilityStripView, VulnerablePeriodView } from '#runs/analysis/faultSweep/stripView.ts';
-import type { WeakSpotQuery } from '../../../state/sidePanel/runAnalysisQuery.ts';
+import type { RunAnalysisQuery } from '../../../state/sidePanel/runAnalysisQuery.ts';
 import { formatDuration, formatShare, Segmented, useIsPhone } from '../../../ui/index.ts';
 import { queryWeakSpots } from '../../session/analysis/runAnalysisQueries.ts';
 import { useSession, useSessionStore } from '../../session/useSession.ts';
@@ -24,7 +24,7 @@ const LEAD_IN_MICROS = 500_000;
  * The fault sweep: a strip per process, red where a single fault breaks an invariant. Clicking a red period plays
  * that run.
  */
-export function WeakSpotResults({ query, onOpen }: RunAnalysisProps & { readonly query: WeakSpotQuery }) {
+export default function WeakSpotResults({ query, onOpen }: RunAnalysisProps & { readonly query: RunAnalysisQuery }) {
   const { fault, strips, state, run } = query;
   const session = useSessionStore();
   const isPhone = useIsPhone();
@@ -86,9 +86,9 @@ function describeVulnerableShare({ periods }: VulnerabilityStripView, untilMicro
   return `${formatShare(vulnerableMicros / untilMicros)} of the time`;
 }
 
-const hasWeakSpots = ({ strips }: WeakSpotQuery): boolean => strips.some(({ periods }) => periods.length > 0);
+const hasWeakSpots = ({ strips }: RunAnalysisQuery): boolean => strips.some(({ periods }) => periods.length > 0);
 
-function describeStatus(query: WeakSpotQuery): string {
+function describeStatus(query: RunAnalysisQuery): string {
   const { state } = query;
   if (state === 'failed') return describeError(query);
   if (state === 'looking') return 'Trying one fault after another …';

@@ -1,12 +1,10 @@
-import { createContext, type ReactNode, useContext } from 'react';
+import type { ReactNode } from 'react';
 import { type Diagnosis, type Fix, formatDiagnosis } from '#engine/narration/fix.ts';
 import { useSession } from '../../session/useSession.ts';
 import { TimedText } from '../TimedText.tsx';
 import styles from './Diagnosis.module.css';
 import { type AnswerPeriod, describeFixPeriod, describeHarmPeriod } from './describePeriods.ts';
 import { FailureName, type FailureNameProps } from './FailureName.tsx';
-
-/* What the answer to “Why?” and an on-call round's result share. */
 
 type RenderFix = (fix: Fix) => ReactNode;
 
@@ -21,25 +19,28 @@ export function FixList({ fixes, renderFix }: { readonly fixes: readonly Fix[]; 
   );
 }
 
-type DisclosureProps = { readonly summary: string; readonly isOpen?: boolean; readonly children: ReactNode };
+type DisclosureProps = {
+  readonly summary: string;
+  readonly isOpen?: boolean | undefined;
+  readonly children: ReactNode;
+};
 
-const IsInDisclosureContext = createContext(false);
-
-/** Inside another disclosure it is a plain section, so that nothing takes two presses to reach. */
 export function Disclosure({ summary, isOpen = false, children }: DisclosureProps) {
-  const isNested = useContext(IsInDisclosureContext);
-  if (isNested)
-    return (
-      <>
-        <p className={styles.eyebrow}>{summary}</p>
-        {children}
-      </>
-    );
   return (
     <details className={styles.disclosure} open={isOpen}>
       <summary>{summary}</summary>
-      <IsInDisclosureContext value={true}>{children}</IsInDisclosureContext>
+      {children}
     </details>
+  );
+}
+
+/** For use inside a disclosure, so that nothing takes two presses to reach. */
+function Section({ summary, children }: DisclosureProps) {
+  return (
+    <>
+      <p className={styles.eyebrow}>{summary}</p>
+      {children}
+    </>
   );
 }
 
@@ -64,7 +65,7 @@ type CauseAndFixesProps = {
   readonly renderFix: RenderFix;
 };
 
-/** The harm, its cause, the advice and the fixes. Weaker and rejected fixes are folded. Numbers that don't end at the playhead name their period. */
+/** The harm, its cause, the advice and the fixes. Numbers that don't end at the playhead name their period. */
 export function CauseAndFixes({ diagnosis, period, renderFix }: CauseAndFixesProps) {
   const { harm, advice, fixes, foldedFixes, rejectedFixes } = diagnosis;
   const isAtPlayhead = useSession(({ viewMicros }) => viewMicros === period.knownMicros);
@@ -78,12 +79,12 @@ export function CauseAndFixes({ diagnosis, period, renderFix }: CauseAndFixesPro
       {fixes.length + foldedFixes.length + rejectedFixes.length > 0 && <FixPeriod period={period} />}
       <FixList fixes={fixes} renderFix={renderFix} />
       {foldedFixes.length > 0 && (
-        <Disclosure summary={`More fixes (${foldedFixes.length})`}>
+        <Section summary={`More fixes (${foldedFixes.length})`}>
           <FixList fixes={foldedFixes} renderFix={renderFix} />
-        </Disclosure>
+        </Section>
       )}
       {rejectedFixes.length > 0 && (
-        <Disclosure summary={`Fixes that don’t work here (${rejectedFixes.length})`}>
+        <Section summary={`Fixes that don’t work here (${rejectedFixes.length})`}>
           <ul className={styles.list}>
             {rejectedFixes.map(({ title, description, reason }) => (
               <li key={title} className={styles.rejected}>
@@ -91,7 +92,7 @@ export function CauseAndFixes({ diagnosis, period, renderFix }: CauseAndFixesPro
               </li>
             ))}
           </ul>
-        </Disclosure>
+        </Section>
       )}
     </>
   );
@@ -99,12 +100,14 @@ export function CauseAndFixes({ diagnosis, period, renderFix }: CauseAndFixesPro
 
 type PastActionsProps = { readonly actions: readonly Fix[]; readonly isOpen?: boolean; readonly renderFix: RenderFix };
 
-export function PastActions({ actions, isOpen = false, renderFix }: PastActionsProps) {
+/** A disclosure if `isOpen` is given, and else a plain section. */
+export function PastActions({ actions, isOpen, renderFix }: PastActionsProps) {
   if (actions.length === 0) return null;
+  const Wrapper = isOpen === undefined ? Section : Disclosure;
   return (
-    <Disclosure summary={`What an operator could have done (${actions.length})`} isOpen={isOpen}>
+    <Wrapper summary={`What an operator could have done (${actions.length})`} isOpen={isOpen}>
       <FixList fixes={actions} renderFix={renderFix} />
-    </Disclosure>
+    </Wrapper>
   );
 }
 

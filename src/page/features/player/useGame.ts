@@ -1,13 +1,11 @@
 import { useCallback, useEffect, useState } from 'react';
-import { isOnCall } from '#engine/simulation/scenarios/onCall.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { isRound } from '../../state/gameRound.ts';
 import { useFollowing } from '../../state/liveSession.ts';
 import { useSession, useSessionStore } from '../session/useSession.ts';
 
-export type Round = {
-  /** Undefined while no round against the clock is shown. */
-  readonly kind: 'game' | 'onCall' | undefined;
+type Game = {
+  readonly isShown: boolean;
   /** Leaves the round, until another scenario is opened. */
   readonly dismiss: () => void;
   readonly resume: () => void;
@@ -15,8 +13,8 @@ export type Round = {
   readonly deferGame: () => void;
 };
 
-/** The game or on-call round that the open scenario is. A phone's open sheet hides the game. */
-export function useRound(isSheetOpen: boolean, isInLesson: boolean): Round {
+/** The game's overlay, if the open scenario is a round. A phone's open sheet hides it. */
+export function useGame(isSheetOpen: boolean, isInLesson: boolean): Game {
   const { isFollowing } = useFollowing();
   const scenario = useSession((state) => state.opened);
   const [dismissedScenario, setDismissedScenario] = useState<Scenario>();
@@ -29,20 +27,14 @@ export function useRound(isSheetOpen: boolean, isInLesson: boolean): Round {
   }, []);
   const deferGame = useCallback(() => setGameDeferred(true), []);
   const isGameHidden = isSheetOpen || (isInLesson && isGameDeferred);
+  const isShown = isRound(scenario) && !isGameHidden && !isFollowing && dismissedScenario !== scenario;
 
-  function getKind(): Round['kind'] {
-    if (isFollowing || dismissedScenario === scenario) return undefined;
-    if (isRound(scenario) && !isGameHidden) return 'game';
-    return isOnCall(scenario) ? 'onCall' : undefined;
-  }
-  const kind = getKind();
-
-  // A slowdown by *Auto* would warn the player, and give them more time.
-  const needsFixedSpeed = useSession((state) => state.isAutoSpeed && kind !== undefined);
+  // A slowdown by *Auto* would give the player more time.
+  const needsFixedSpeed = useSession((state) => state.isAutoSpeed && isShown);
   useEffect(() => {
     const { speed, setSpeed } = session.getState();
     if (needsFixedSpeed) setSpeed(speed);
   }, [session, needsFixedSpeed]);
 
-  return { kind, dismiss, resume, deferGame };
+  return { isShown, dismiss, resume, deferGame };
 }

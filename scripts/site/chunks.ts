@@ -156,6 +156,7 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'worlds/common/picture/jobSpans.ts',
     'worlds/common/explanations/processNotes.ts',
   ],
+  'on-call': ['page/features/on-call/', 'page/state/shifts.ts'],
   'entry-card': ['page/features/cards/logEntry/LogEntryCard.tsx', 'page/features/cards/logEntry/JobLogEntry.tsx'],
   ...Object.fromEntries(WORLD_IDS.map((id) => [`cards-${id}`, [toWorldPath(id, 'cards.ts')]])),
   panels: ['page/features/details/detailsPanels.ts', 'page/features/player/details/Details.tsx'],

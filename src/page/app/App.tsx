@@ -16,6 +16,7 @@ const PlayerPage = lazyComponent('the playground', () => import('../features/pla
 const ProgramPage = lazyComponent('the page “Build it”', () => import('../features/programs/ProgramPage.tsx'));
 const TourPage = lazyComponent('the tour', () => import('../features/tour/TourPage.tsx'));
 const StoryPage = lazyComponent('the story', () => import('../features/authoring/story/StoryRoute.tsx'));
+const OnCallPage = lazyComponent('the game “On call”', () => import('../features/on-call/OnCallPage.tsx'));
 const LimitsPage = lazyComponent('the page “Not modelled”', () => import('./pages/LimitsPage.tsx'));
 const TroubleshootPage = lazyComponent(
   'the page “Troubleshoot”',
@@ -114,6 +115,8 @@ function Page({ route, siteMenu }: { readonly route: Route; readonly siteMenu: R
       return <TourPage id={route.id} siteMenu={siteMenu} notFound={<NotFoundPage path={`/tour/${route.id}`} />} />;
     case 'story':
       return <StoryPage query={route.query} siteMenu={siteMenu} />;
+    case 'on-call':
+      return <OnCallPage query={route.query} siteMenu={siteMenu} />;
     case 'programs':
       return <ProgramsPage />;
     case 'build':

@@ -64,7 +64,7 @@ export function Shell({
   const isTouchScreen = useIsTouchScreen();
   const [isHelpOpen, setHelpOpen] = useState(false);
   useCloseOnNavigation(() => setHelpOpen(false));
-  const isFullWindow = ['play', 'lesson', 'build', 'notes', 'tour', 'story'].includes(route.page);
+  const isFullWindow = ['play', 'lesson', 'build', 'notes', 'tour', 'story', 'on-call'].includes(route.page);
 
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {

@@ -19,6 +19,7 @@ export function getPageTitle(route: Route): string {
       lesson: 'Workshop',
       tour: 'Tour',
       story: 'Story',
+      'on-call': 'On call',
       programs: 'Build',
       build: 'Build it',
       workshops: 'Workshops',

@@ -12,7 +12,7 @@ export type Bookmark = {
 };
 
 /** `reading` is the latest story that the user has read, and `story` one that they write. */
-export type WorkId = `${'tour' | 'workshop' | 'program' | 'dare' | 'story' | 'lesson'}.${string}` | 'reading';
+export type WorkId = `${'tour' | 'workshop' | 'program' | 'dare' | 'story' | 'lesson'}.${string}` | 'reading' | 'shift';
 
 const getKey = (id: WorkId): string => `lockstep.bookmark.${id}`;
 

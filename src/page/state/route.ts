@@ -5,7 +5,7 @@ import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
 /** Routes are in the URL fragment, so that the site works from any folder of any static host. */
 export type Route =
   | { readonly page: 'front'; readonly query: URLSearchParams }
-  | { readonly page: 'play' | 'story'; readonly query: URLSearchParams }
+  | { readonly page: 'play' | 'story' | 'on-call'; readonly query: URLSearchParams }
   | { readonly page: 'lesson'; readonly lesson: string; readonly query: URLSearchParams }
   | { readonly page: 'build' | 'tour'; readonly id: string; readonly query: URLSearchParams }
   | { readonly page: 'programs' | 'workshops' | 'scenarios' | 'check' | 'import'; readonly query: URLSearchParams }
@@ -44,6 +44,7 @@ export function parseRoute(fragment: string): Route {
       return { page: 'programs', query };
     case 'play':
     case 'story':
+    case 'on-call':
     case 'workshops':
     case 'trainers':
     case 'scenarios':
@@ -131,6 +132,7 @@ export const to = {
   /** The front page's cards, each of which starts with its tour. */
   tours: '#/?section=systems',
   savedStory: (key: string) => `#/story${toSearch({ [SAVED_STORY_KEY]: key })}`,
+  onCall: '#/on-call',
   programs: '#/build',
   build: (id: string) => `#/build/${encodeURIComponent(id)}`,
   lessonEditor: '#/play?s=naive&p=editor',

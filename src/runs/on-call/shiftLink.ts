@@ -4,20 +4,25 @@ import { areValidTries, type Deal, findListing, isSolved, type Tries } from './s
 
 /*
  * `#/on-call?beat=shed.health_least&shift=2_dead-worker.3_slow-worker.1`. `shift` has the number of incidents, and then
- * each with its seed. `beat` has a challenger's tries. It comes first, so that a link that is cut short lacks an incident.
+ * each with its seed. `beat` has a challenger's tries, and `repeat` says that they knew an incident. Both come first, so that a link that is cut short lacks an incident.
  */
 
 const MAX_INCIDENTS = 10;
 
 /** A shift, and the tries of whoever sent it as a challenge. */
-export type LinkedShift = { readonly deals: readonly Deal[]; readonly rival?: Tries | undefined };
+export type LinkedShift = {
+  readonly deals: readonly Deal[];
+  readonly rival?: Tries | undefined;
+  /** The challenger had seen some of its incidents before. */
+  readonly isRivalsRepeat?: boolean | undefined;
+};
 
 export const formatShift = (deals: readonly Deal[]): string =>
   [deals.length, ...deals.map(({ incidentId, seed }) => `${incidentId}.${seed}`)].join('_');
 
-export function writeShiftLink({ deals, rival }: LinkedShift): string {
+export function writeShiftLink({ deals, rival, isRivalsRepeat }: LinkedShift): string {
   const beat = rival && `beat=${rival.map((tries) => tries.join('.')).join('_')}&`;
-  return `#/on-call?${beat ?? ''}shift=${formatShift(deals)}`;
+  return `#/on-call?${isRivalsRepeat ? 'repeat=1&' : ''}${beat ?? ''}shift=${formatShift(deals)}`;
 }
 
 /** Undefined if the address names no shift. */
@@ -35,7 +40,7 @@ export function readShiftLink(query: URLSearchParams): Checked<LinkedShift> | un
   const wrong = deals.value.findIndex(
     (deal, index) => !areValidTries(deal, rival[index]!) || !isSolved(deal, rival[index]),
   );
-  if (wrong < 0) return accept({ deals: deals.value, rival });
+  if (wrong < 0) return accept({ deals: deals.value, rival, isRivalsRepeat: query.has('repeat') });
   const tries = describeValue(rival[wrong]!.join('.'));
   return refuse(
     'beat',

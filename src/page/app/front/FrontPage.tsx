@@ -50,6 +50,9 @@ export default function FrontPage({ query }: { readonly query: URLSearchParams }
           <LinkButton kind="primary" size="large" href={href}>
             {label}
           </LinkButton>
+          <LinkButton size="large" href={to.onCall}>
+            Play On call
+          </LinkButton>
           <MoreLink href={to.playground} resumes="playground">
             Open the playground
           </MoreLink>

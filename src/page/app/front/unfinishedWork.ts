@@ -96,8 +96,11 @@ const canContinue = (work: Work): work is UnfinishedWork =>
 
 /** What the user has last worked on, of all that isn't finished. */
 export function findLatestWork(): UnfinishedWork | undefined {
-  const reading: Work = { id: 'reading', kind: 'story' };
-  return [...listTours(), ...listWorkshops(), ...listPrograms(), ...listDares(), ...listOwnStories(), reading]
+  const bookmarked: readonly Work[] = [
+    { id: 'reading', kind: 'story' },
+    { id: 'shift', kind: 'shift' },
+  ];
+  return [...listTours(), ...listWorkshops(), ...listPrograms(), ...listDares(), ...listOwnStories(), ...bookmarked]
     .map(addBookmark)
     .filter(canContinue)
     .sort((a, b) => b.savedAtMs - a.savedAtMs)[0];

@@ -3,10 +3,10 @@ import type { Address, ProcessView } from '#engine/simulation/kernel/types.ts';
 import { getMachineProcess, hasStatechart } from '#engine/simulation/machines/machineProcess.ts';
 import { isProgramRun } from '#engine/simulation/programs/protocol.ts';
 import { withDisplayNames, withDisplayNamesCapitalised } from '#engine/simulation/scenarios/names.ts';
-import { type ProcessReport, readProcess } from '#runs/playback/processReport.ts';
+import { readProcess } from '#runs/playback/processReport.ts';
 import { isBetOpen } from '../../state/runProgress.ts';
 import { discardCard } from '../../state/sidePanel/sidePanel.ts';
-import { Button, cx, lazyComponent, useIsPhone } from '../../ui/index.ts';
+import { Button, cx, lazyComponent } from '../../ui/index.ts';
 import { askWhy } from '../session/askWhy.ts';
 import { hasElections } from '../session/cards/elections.ts';
 import { getWorldCards } from '../session/cards/worldCards.ts';
@@ -18,6 +18,7 @@ import { toDataRows } from './dataRows.ts';
 import { LastDecision } from './LastDecision.tsx';
 import { OwnActions } from './OwnActions.tsx';
 import styles from './ProcessCard.module.css';
+import { ProcessState } from './ProcessFacts.tsx';
 import { ProcessFaults } from './ProcessFaults.tsx';
 import { findQueueContents, QueueList } from './QueueList.tsx';
 import { StateMachineLink } from './StateMachineLink.tsx';
@@ -28,7 +29,6 @@ const CandidateElections = lazyComponent('its elections', () => import('./electi
 });
 
 const REFRESH_INTERVAL_MS = 400;
-const MAX_PHONE_COLUMNS = 4;
 
 /** What a process is for, knows, waits for and has last decided, and how to break it. */
 export function ProcessCard({ address }: { readonly address: Address }) {
@@ -73,12 +73,9 @@ export function ProcessCard({ address }: { readonly address: Address }) {
           <p>What it knows could give away the answer, so it’s hidden until the run starts.</p>
         ) : (
           <>
-            {report.conditions.length > 0 && <p className={styles.conditions}>{report.conditions.join(' ')}</p>}
-            <Knowledge report={report} />
-            {hasElections({ world, scenario }) && <CandidateElections address={address} />}
-            <section className={cx(styles.line, styles.now)}>
-              <h3>Now</h3> <p>{report.now.join(' ')}</p>
-            </section>
+            <ProcessState report={report}>
+              {hasElections({ world, scenario }) && <CandidateElections address={address} />}
+            </ProcessState>
             <LastDecision address={address} nowMicros={nowMicros} />
             {contents && !hasJobActions && <QueueList contents={contents} />}
           </>
@@ -93,57 +90,6 @@ export function ProcessCard({ address }: { readonly address: Address }) {
         </div>
       )}
     </>
-  );
-}
-
-/** A phone lacks height, so a short table with one column lies on its side. */
-function fitToPhone(table: ProcessReport['table']): ProcessReport['table'] {
-  if (table?.columns.length !== 1 || table.rows.length > MAX_PHONE_COLUMNS) return table;
-  const row = { label: table.columns[0]!, cells: table.rows.flatMap(({ cells }) => cells) };
-  return { title: table.title, columns: table.rows.map(({ label }) => label), rows: [row] };
-}
-
-function Knowledge({ report }: { readonly report: ProcessReport }) {
-  const { source, facts } = report;
-  const table = useIsPhone() ? fitToPhone(report.table) : report.table;
-  if (facts.length === 0 && table === undefined) return null;
-  return (
-    <section>
-      <h3 className={cx(source === 'memory' && styles.wideOnly)}>{source === 'memory' ? 'Knows' : 'On its disk'}</h3>
-      <div className={styles.knowledge}>
-        <dl className={styles.facts}>
-          {facts.map(({ label, text }) => (
-            <div key={label}>
-              <dt>{label}</dt>
-              <dd>{text}</dd>
-            </div>
-          ))}
-        </dl>
-        {table && (
-          <table className={styles.table}>
-            <thead>
-              <tr>
-                {[table.title, ...table.columns].map((column) => (
-                  <th key={column} scope="col">
-                    {column}
-                  </th>
-                ))}
-              </tr>
-            </thead>
-            <tbody>
-              {table.rows.map(({ label, cells }, row) => (
-                <tr key={row}>
-                  <th scope="row">{label}</th>
-                  {cells.map((cell, index) => (
-                    <td key={table.columns[index]}>{cell}</td>
-                  ))}
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        )}
-      </div>
-    </section>
   );
 }
 

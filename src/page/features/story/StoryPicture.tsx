@@ -11,7 +11,7 @@ import type { SceneController } from '../stage/index.ts';
 import { SeekProgress } from '../stage/SeekProgress.tsx';
 import { CanInjectFaultsContext } from '../stage/tools/toolStore.ts';
 import { WorldStage } from '../stage/WorldStage.tsx';
-import { createPlayhead, isPlaying } from './playhead.ts';
+import { createPlayhead, isPlaying, type Playhead } from './playhead.ts';
 import styles from './Story.module.css';
 
 export type PictureProps = {
@@ -26,7 +26,7 @@ type Props = PictureProps & {
   /** It's read once, so another run needs another `key`. */
   readonly scenario: Scenario;
   /** The side of a comparison. */
-  readonly label: string | undefined;
+  readonly label?: string | undefined;
   readonly atMicros: Micros;
   /** The run plays to the moment, instead of jumping there. */
   readonly plays: boolean;
@@ -34,24 +34,44 @@ type Props = PictureProps & {
 };
 
 /** One run at a story's moment. */
-export function StoryPicture({ scenario, isPlayground, label, atMicros, plays, targets, hiddenParts, onPoint }: Props) {
-  const [playhead] = useState(() => createPlayhead(scenario, isPlayground, plays ? 0 : atMicros));
-  const isStill = !useStore(playhead.store, isPlaying);
+export function StoryPicture({ scenario, atMicros, plays, ...props }: Props) {
+  const [playhead] = useState(() => createPlayhead(scenario, props.isPlayground, plays ? 0 : atMicros));
+  useLayoutEffect(() => (plays ? playhead.playTo : playhead.show)(atMicros), [playhead, plays, atMicros]);
   const hasArrived = useStore(playhead.store, ({ micros, isSeeking }) => micros === atMicros && !isSeeking);
+  const pointedAt = hasArrived ? props.targets.join() : '';
+  useLayoutEffect(
+    () => (pointedAt === '' ? undefined : playhead.highlight(pointedAt.split(','))),
+    [playhead, pointedAt],
+  );
+  return <PlayheadPicture playhead={playhead} {...props} />;
+}
+
+type PlayheadProps = Omit<Props, 'scenario' | 'atMicros' | 'plays'> & {
+  readonly playhead: Playhead;
+  /** What `onPoint` does, if it opens something instead of toggling a target. */
+  readonly pointVerb?: string;
+};
+
+/** A playhead's run, as an illustration. */
+export function PlayheadPicture({
+  playhead,
+  isPlayground,
+  label,
+  targets,
+  hiddenParts,
+  onPoint,
+  pointVerb,
+}: PlayheadProps) {
+  const { scenario } = playhead.session.getState();
+  const isStill = !useStore(playhead.store, isPlaying);
   const halt = useStore(playhead.store, ({ halt }) => halt);
   const [controller, setController] = useState<SceneController>();
   const picture = useMemo(
     () => drawStory(getWorldModule(scenario.world).get()!.drawing, hiddenParts ?? [], isStill),
     [scenario.world, hiddenParts, isStill],
   );
-  const pointedAt = hasArrived ? targets.join() : '';
 
   useEffect(() => startFrameLoop(playhead.playable).destroy, [playhead]);
-  useLayoutEffect(() => (plays ? playhead.playTo : playhead.show)(atMicros), [playhead, plays, atMicros]);
-  useLayoutEffect(
-    () => (pointedAt === '' ? undefined : playhead.highlight(pointedAt.split(','))),
-    [playhead, pointedAt],
-  );
 
   return (
     <div className={styles.side}>
@@ -65,7 +85,7 @@ export function StoryPicture({ scenario, isPlayground, label, atMicros, plays, t
             </CanInjectFaultsContext>
           </div>
           <SeekProgress canStop={false} />
-          {controller && onPoint && <Pointers {...{ controller, targets, onPoint }} />}
+          {controller && onPoint && <Pointers {...{ controller, targets, onPoint, pointVerb }} />}
           {controller && isStill && <NodeTable controller={controller} />}
         </div>
       </SessionContext>
@@ -86,10 +106,13 @@ function NodeTable({ controller }: { readonly controller: SceneController }) {
   return <AccessibleNodeTable nodes={nodes} notices={notices} />;
 }
 
-type PointersProps = Pick<Props, 'targets'> & { readonly controller: SceneController; onPoint(address: Address): void };
+type PointersProps = Pick<Props, 'targets'> & { readonly pointVerb: string | undefined } & {
+  readonly controller: SceneController;
+  onPoint(address: Address): void;
+};
 
 /** A button over each process. */
-function Pointers({ controller, targets, onPoint }: PointersProps) {
+function Pointers({ controller, targets, onPoint, pointVerb }: PointersProps) {
   const { nodes, size } = useStore(controller.store);
   const toPercent = (length: number, whole: number) => `${(100 * length) / whole}%`;
   return nodes.map(({ address, name, box }) => {
@@ -105,8 +128,8 @@ function Pointers({ controller, targets, onPoint }: PointersProps) {
         type="button"
         className={styles.pointer}
         style={style}
-        aria-label={`Point at ${name}`}
-        aria-pressed={targets.includes(address)}
+        aria-label={`${pointVerb ?? 'Point at'} ${name}`}
+        aria-pressed={pointVerb ? undefined : targets.includes(address)}
         onClick={() => onPoint(address)}
       />
     );

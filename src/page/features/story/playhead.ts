@@ -78,5 +78,7 @@ export function createPlayhead(scenario: Scenario, isPlayground: boolean, firstM
   };
 
   show(firstMicros);
-  return { store, session, playable, show, playTo, highlight };
+  return { store, session, playable, show, play: move, playTo, highlight };
 }
+
+export type Playhead = ReturnType<typeof createPlayhead>;

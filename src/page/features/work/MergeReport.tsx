@@ -31,6 +31,8 @@ const NOUNS: { readonly [Kind in EntryKind]: Noun | undefined } = {
   guess: ['written answer'],
   chosen: ['set of sliders', 'sets of sliders'],
   dares: ['solved dare'],
+  seen: ['played incident'],
+  missed: undefined,
   tours: ['finished tour'],
   lessonCode: ['lesson of your own', 'lessons of your own'],
   lessonVersions: ['version of a lesson', 'versions of lessons'],

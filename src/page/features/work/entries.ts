@@ -119,6 +119,8 @@ export const ENTRY_KINDS = {
     v.custom<unknown>((value) => isObject(value) && plainCopy(value, 'the settings').ok),
   ),
   dares: define('dares', 'a list of dares', v.array(text)),
+  seen: define('incidents\\.seen', 'a list of incidents', v.array(id)),
+  missed: define('incidents\\.missed', 'a list of incidents', v.array(id)),
   tours: define('tours', 'a list of tours', v.array(id)),
   lessonCode: define('lesson\\.[^]+\\.code', 'a valid lesson, as JSON in a string', lessonText),
   lessonVersions: define('lesson\\.[^]+\\.versions', VERSIONS, versionList(lessonText)),

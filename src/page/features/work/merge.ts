@@ -106,6 +106,8 @@ class Merge {
       case 'passed':
       case 'revealed':
       case 'dares':
+      case 'seen':
+      case 'missed':
       case 'tours':
         return this.addIds(kind, key, value);
       case 'outsideWorkshops': {

@@ -15,6 +15,8 @@ const FIRST_VERSIONS: { readonly [kind: string]: number } = {
   lessonVersions: 4,
   storyCode: 4,
   storyVersions: 4,
+  seen: 5,
+  missed: 5,
 };
 
 export function getFirstVersion({ kind, value }: { readonly kind: string; readonly value: unknown }): number {

@@ -1,0 +1,56 @@
+import { formatList, uncapitalize } from '#common/utils/text.ts';
+import { getPageAddress } from '#engine/failures/pageId.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import type { PlayedIncident } from '#runs/on-call/playIncident.ts';
+import { type Deal, getListing } from '#runs/on-call/shift.ts';
+import { createLink } from '../../state/links.ts';
+import { Button } from '../../ui/index.ts';
+import { Explanations } from '../story/Explanations.tsx';
+import { StoryChart } from '../story/StoryChart.tsx';
+import styles from './OnCall.module.css';
+import { Sheet } from './Sheet.tsx';
+
+type Props = {
+  readonly deal: Deal;
+  readonly played: PlayedIncident;
+  /** The option that worked. */
+  readonly optionId: string;
+  readonly nextLabel: string;
+  onNext(): void;
+};
+
+/** The story's chart and its *Why*, with the fix's usual name, its cost, and any other option that works. */
+export function Debrief({ deal, played, optionId, nextLabel, onNext }: Props) {
+  const { title, options } = getListing(deal);
+  const { scenario, alertMicros, why, failure } = played;
+  const { chart, price, sentence } = played.options[optionId]!;
+  const name = (id: string, phrase: string) =>
+    `${phrase}${played.options[id]!.term ? ` (“${played.options[id]!.term}”)` : ''}`;
+  const others = options
+    .filter(({ id, verdict }) => verdict === 'fixes' && id !== optionId)
+    .map(({ id, phrase }) => uncapitalize(name(id, phrase)));
+  const help = [
+    `${name(optionId, options.find(({ id }) => id === optionId)!.phrase)}.`,
+    price ? `The cost: ${price}` : sentence,
+    others.length > 0 && `You could also ${formatList(others, 'or')}.`,
+  ];
+  const link = createLink(scenario, { viewMs: microsToMs(alertMicros) });
+  return (
+    <Sheet
+      title={title}
+      onNext={onNext}
+      buttons={
+        <Button kind="primary" size="large" onClick={onNext}>
+          {nextLabel}
+        </Button>
+      }
+    >
+      <StoryChart chart={chart} />
+      <Explanations why={why} help={help.filter(Boolean).join(' ')} earlier={title} />
+      <p className={styles.links}>
+        {link && <a href={link}>Open it in the playground</a>}{' '}
+        {failure?.pageId && <a href={getPageAddress(failure.pageId)}>{`Troubleshoot: ${failure.name}`}</a>}
+      </p>
+    </Sheet>
+  );
+}

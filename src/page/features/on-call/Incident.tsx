@@ -1,0 +1,263 @@
+import { type KeyboardEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import type { Counter, PlayedIncident, PlayedOption } from '#runs/on-call/playIncident.ts';
+import { type Deal, getListing, getPoints, listOptions } from '#runs/on-call/shift.ts';
+import { Button, cx } from '../../ui/index.ts';
+import { keepNumbersAttached } from '../screens/screenParts.ts';
+import { useScreenKeys } from '../screens/useScreenKeys.ts';
+import { createPlayhead } from '../story/playhead.ts';
+import { PlayheadPicture } from '../story/StoryPicture.tsx';
+import styles from './OnCall.module.css';
+import { ProcessDialog } from './ProcessDialog.tsx';
+
+/** In real time. A longer period plays faster. */
+const MAX_LEAD_IN_MS = 10_000;
+const MAX_TRY_MS = 12_000;
+const NO_TARGETS: readonly string[] = [];
+
+const VERDICTS = {
+  fixes: { title: 'That worked.', mark: '✓' },
+  helps: { title: 'That only helped.', mark: '◐' },
+  fails: { title: 'That didn’t work.', mark: '✕' },
+};
+
+type Props = {
+  readonly deal: Deal;
+  readonly played: PlayedIncident;
+  readonly tries: readonly string[];
+};
+
+/** Plays a run from one moment to another, at its own speed if that takes at most `maxMs`. */
+function usePlayback(
+  scenario: Scenario,
+  { times }: PlayedIncident,
+  fromMicros: Micros,
+  toMicros: Micros,
+  maxMs: number,
+  plays = true,
+) {
+  const [playhead] = useState(() => {
+    const speed = Math.max(scenario.speed, (toMicros - fromMicros) / (1_000 * maxMs));
+    const created = createPlayhead({ ...scenario, speed }, true, plays ? fromMicros : toMicros);
+    if (plays) created.play(fromMicros, toMicros);
+    return created;
+  });
+  const index = useStore(playhead.store, ({ micros }) => times.findLastIndex((sampleMicros) => sampleMicros <= micros));
+  return {
+    playhead,
+    index,
+    isOver: times[index]! >= toMicros,
+    skip: () => playhead.show(toMicros),
+    replay: () => playhead.play(fromMicros, toMicros),
+  };
+}
+
+/** The fault strikes, the run pauses, and the player chooses. */
+export function Alert({ deal, played, tries, onChoose }: Props & { onChoose(optionId: string): void }) {
+  const { scenario, times, alertMicros, system, harm } = played;
+  const { playhead, index, isOver, skip, replay } = usePlayback(
+    scenario,
+    played,
+    times[0]!,
+    alertMicros,
+    MAX_LEAD_IN_MS,
+    tries.length === 0,
+  );
+  const [hasFired, setFired] = useState(isOver);
+  if (isOver && !hasFired) setFired(true);
+  const [inspected, setInspected] = useState<Address>();
+  const options = listOptions(deal);
+  const group = useRef<HTMLFieldSetElement>(null);
+
+  const listButtons = () => [...(group.current?.querySelectorAll<HTMLButtonElement>('button:enabled') ?? [])];
+  const findFocused = () => listButtons().find((button) => button === document.activeElement);
+  function moveFocus(step: 1 | -1): void {
+    const buttons = listButtons();
+    const focused = findFocused();
+    buttons.at(focused ? (buttons.indexOf(focused) + step) % buttons.length : 0)?.focus();
+  }
+  function onArrow(event: KeyboardEvent): void {
+    if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return;
+    event.preventDefault();
+    moveFocus(event.key === 'ArrowDown' ? 1 : -1);
+  }
+  // A clicker has two keys. One moves through the options, and the other chooses.
+  useScreenKeys({
+    next: hasFired ? () => (findFocused() ? findFocused()!.click() : moveFocus(1)) : skip,
+    back: () => moveFocus(1),
+    findOtherAction(key) {
+      const option = options[Number(key) - 1];
+      return hasFired && option && !tries.includes(option.id) ? () => onChoose(option.id) : undefined;
+    },
+  });
+
+  return (
+    <Layout
+      tone={hasFired ? 'alarm' : 'calm'}
+      title={hasFired ? getListing(deal).alert : 'All is quiet'}
+      subtitle={system}
+      counters={hasFired && <Figure counter={harm} index={index} />}
+      picture={
+        <PlayheadPicture
+          {...{ playhead }}
+          isPlayground
+          targets={NO_TARGETS}
+          onPoint={isOver ? setInspected : undefined}
+          pointVerb="Inspect"
+        />
+      }
+    >
+      {hasFired ? (
+        <>
+          <fieldset ref={group} className={styles.options} aria-label="What do you change?" onKeyDown={onArrow}>
+            {options.map(({ id, phrase, verdict }, position) => (
+              <button
+                key={id}
+                type="button"
+                disabled={tries.includes(id)}
+                aria-keyshortcuts={String(position + 1)}
+                onClick={() => onChoose(id)}
+              >
+                {tries.includes(id) && (
+                  <b role="img" aria-label={VERDICTS[verdict].title} data-verdict={verdict}>
+                    {VERDICTS[verdict].mark}
+                  </b>
+                )}{' '}
+                {keepNumbersAttached(phrase)}
+              </button>
+            ))}
+          </fieldset>
+          <p className={styles.aside}>
+            <span>{`Worth ${getPoints(deal, tries)} points. Press any part to inspect it.`}</span>
+            <Button kind="plain" size="small" onClick={isOver ? replay : skip}>
+              {isOver ? 'Watch it again' : 'Skip'}
+            </Button>
+          </p>
+        </>
+      ) : (
+        <>
+          <p className={styles.waiting}>Watch closely. Something is about to go wrong.</p>
+          <Button kind="plain" size="small" onClick={skip}>
+            Skip
+          </Button>
+        </>
+      )}
+      {inspected && (
+        <ProcessDialog session={playhead.session} address={inspected} onClose={() => setInspected(undefined)} />
+      )}
+    </Layout>
+  );
+}
+
+/** The run goes on with the latest choice, and one sentence judges it. */
+export function Try({ deal, played, tries, onContinue }: Props & { onContinue(): void }) {
+  const { times, alertMicros } = played;
+  const optionId = tries.at(-1)!;
+  const option = played.options[optionId]!;
+  const { playhead, index, isOver, skip } = usePlayback(
+    option.scenario,
+    played,
+    alertMicros,
+    times.at(-1)!,
+    MAX_TRY_MS,
+  );
+  const hasStopped = option.stopMicros !== undefined && times[index]! >= option.stopMicros;
+  const isChange = optionId !== 'nothing';
+  const { phrase } = getListing(deal).options.find(({ id }) => id === optionId)!;
+  useScreenKeys({ next: isOver ? onContinue : skip, back: undefined });
+  return (
+    <Layout
+      tone={hasStopped ? 'solved' : 'alarm'}
+      title={hasStopped ? 'It has stopped' : getListing(deal).alert}
+      subtitle={`You chose: ${phrase}.`}
+      counters={
+        <>
+          <Figure counter={option.harm} index={index} isCompared={isChange} />
+          {option.cost && <Cost counter={option.cost} index={index} />}
+        </>
+      }
+      picture={<PlayheadPicture {...{ playhead }} isPlayground targets={NO_TARGETS} />}
+    >
+      <div aria-live="polite">
+        {isOver ? <Verdict {...{ deal, tries, option }} /> : <p className={styles.waiting}>Let’s see what happens.</p>}
+      </div>
+      <Button
+        kind={isOver ? 'primary' : 'plain'}
+        size={isOver ? 'large' : 'small'}
+        onClick={isOver ? onContinue : skip}
+      >
+        {!isOver ? 'Skip' : option.verdict === 'fixes' ? 'See why it broke' : 'Choose again'}
+      </Button>
+    </Layout>
+  );
+}
+
+function Verdict({ deal, tries, option }: Pick<Props, 'deal' | 'tries'> & { readonly option: PlayedOption }) {
+  const { verdict, sentence } = option;
+  const points = getPoints(deal, tries);
+  const lost = getPoints(deal, tries.slice(0, -1)) - points;
+  return (
+    <p className={styles.verdict}>
+      <b data-verdict={verdict}>
+        {VERDICTS[verdict].title} <span>{verdict === 'fixes' ? `+${points}` : lost > 0 && `−${lost}`}</span>
+      </b>{' '}
+      {keepNumbersAttached(sentence)}
+    </p>
+  );
+}
+
+function Figure({
+  counter,
+  index,
+  isCompared,
+}: {
+  readonly counter: Counter;
+  readonly index: number;
+  readonly isCompared?: boolean;
+}) {
+  return (
+    <p className={styles.counter} data-counter="">
+      <span>{counter.title}</span> <b>{keepNumbersAttached(counter.figures[index]!)}</b>{' '}
+      {isCompared && <span>{keepNumbersAttached(`${counter.others[index]} without you`)}</span>}
+    </p>
+  );
+}
+
+function Cost({ counter, index }: { readonly counter: Counter; readonly index: number }) {
+  const { title, figures, others } = counter;
+  return (
+    <p className={styles.cost}>{keepNumbersAttached(`${title}: ${figures[index]} (${others[index]} without you)`)}</p>
+  );
+}
+
+type LayoutProps = {
+  readonly tone: 'calm' | 'alarm' | 'solved';
+  readonly title: string;
+  readonly subtitle: string;
+  readonly counters: ReactNode;
+  readonly picture: ReactNode;
+  readonly children: ReactNode;
+};
+
+function Layout({ tone, title, subtitle, counters, picture, children }: LayoutProps) {
+  const heading = useRef<HTMLHeadingElement>(null);
+  // The button that led here is gone, and a screen reader should begin at the top.
+  useLayoutEffect(() => heading.current!.focus({ preventScroll: true }), []);
+  return (
+    <section className={styles.incident}>
+      <div className={cx(styles.banner, styles[tone])} data-tone={tone}>
+        <div>
+          <h2 ref={heading} tabIndex={-1} aria-live="assertive">
+            {title}
+          </h2>
+          <p>{keepNumbersAttached(subtitle)}</p>
+        </div>
+        {counters}
+      </div>
+      <div className={styles.panel}>{children}</div>
+      <div className={styles.picture}>{picture}</div>
+    </section>
+  );
+}

@@ -1,0 +1,89 @@
+import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import { dealShift } from '#runs/on-call/shift.ts';
+import { type LinkedShift, readShiftLink, writeShiftLink } from '#runs/on-call/shiftLink.ts';
+import { readBookmark, saveBookmark } from '../../state/bookmarks.ts';
+import { readExperience, startShift, useShiftProgress } from '../../state/shifts.ts';
+import { Button, LinkButton } from '../../ui/index.ts';
+import styles from './OnCall.module.css';
+import { drawSeed, RoomDialog } from './RoomDialog.tsx';
+import { Sheet } from './Sheet.tsx';
+import { RULES, Shift } from './Shift.tsx';
+
+type Props = { readonly query: URLSearchParams; readonly siteMenu: ReactNode };
+
+function startNewShift(): void {
+  const deals = dealShift(drawSeed(), { experience: readExperience() });
+  startShift(deals);
+  location.assign(writeShiftLink({ deals }));
+}
+
+/** The game at `#/on-call`. */
+export default function OnCallPage({ query, siteMenu }: Props) {
+  const keys = String(query);
+  const linked = useMemo(() => readShiftLink(new URLSearchParams(keys)), [keys]);
+  if (linked?.ok) return <BookmarkedShift key={keys} shift={linked.value} siteMenu={siteMenu} />;
+  return <Start problem={linked?.problem.sentence} siteMenu={siteMenu} />;
+}
+
+function BookmarkedShift({ shift, siteMenu }: Pick<Props, 'siteMenu'> & { readonly shift: LinkedShift }) {
+  const progress = useShiftProgress(shift.deals);
+  useEffect(() => {
+    if (progress === undefined) return;
+    const name = `On call: incident ${progress.tries.length} of ${shift.deals.length}`;
+    saveBookmark('shift', { name, href: writeShiftLink(shift), isFinished: progress.screen === 'result' });
+  }, [progress, shift]);
+  const another = (
+    <Button size="large" onClick={startNewShift}>
+      Another shift
+    </Button>
+  );
+  return (
+    <div className={styles.page}>
+      <Shift {...shift} menu={siteMenu} resultButtons={another} />
+    </div>
+  );
+}
+
+function Start({ problem, siteMenu }: Pick<Props, 'siteMenu'> & { readonly problem: string | undefined }) {
+  const [isForRoom, setForRoom] = useState(false);
+  const bookmark = readBookmark('shift');
+  const unfinishedHref = !bookmark?.isFinished && bookmark?.href?.startsWith('#/on-call?') ? bookmark.href : undefined;
+  return (
+    <div className={styles.page}>
+      <div className={styles.game} data-on-call="start">
+        <header className={styles.header}>
+          {siteMenu}
+          <h1>On call</h1>
+        </header>
+        <Sheet
+          title="Five systems are about to break."
+          onNext={unfinishedHref ? () => location.assign(unfinishedHref) : startNewShift}
+          buttons={
+            <>
+              {unfinishedHref && (
+                <LinkButton kind="primary" size="large" href={unfinishedHref}>
+                  Continue your shift
+                </LinkButton>
+              )}
+              <Button kind={unfinishedHref ? 'quiet' : 'primary'} size="large" onClick={startNewShift}>
+                {unfinishedHref || problem ? 'Start a new shift' : 'Start the shift'}
+              </Button>
+              <Button kind="plain" aria-haspopup="dialog" onClick={() => setForRoom(true)}>
+                Play with a room
+              </Button>
+            </>
+          }
+        >
+          {problem && (
+            <p className={styles.problem} role="alert">
+              {`We can’t open this link’s shift, because its key ${problem}. The link may have been cut short, or come from a newer Lockstep. Ask for it again, or start a new shift.`}
+            </p>
+          )}
+          <p>{RULES}</p>
+          <p>A shift takes about four minutes. Afterwards, you can challenge a colleague to the same one.</p>
+        </Sheet>
+      </div>
+      {isForRoom && <RoomDialog onClose={() => setForRoom(false)} />}
+    </div>
+  );
+}

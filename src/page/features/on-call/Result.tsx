@@ -1,0 +1,105 @@
+import type { ReactNode } from 'react';
+import { type Deal, getListing, getPoints, getScore, MAX_POINTS, type Tries } from '#runs/on-call/shift.ts';
+import { type LinkedShift, writeShiftLink } from '#runs/on-call/shiftLink.ts';
+import { TOUR_OF_WORLD } from '#worlds/registry/tours.ts';
+import { getPermanentUrl } from '../../state/absoluteUrl.ts';
+import { useLiveSession } from '../../state/liveSession.ts';
+import { to } from '../../state/route.ts';
+import type { ShiftProgress } from '../../state/shifts.ts';
+import { useCopy } from '../../ui/CopyButton.tsx';
+import { Button } from '../../ui/index.ts';
+import { findGrade, SQUARES } from './grades.ts';
+import styles from './OnCall.module.css';
+import { Sheet } from './Sheet.tsx';
+
+type Props = LinkedShift & {
+  readonly progress: ShiftProgress;
+  /** Beside *Challenge a colleague*. */
+  readonly buttons: ReactNode;
+  onReview(index: number): void;
+};
+
+/** The score, a row for each incident, and the challenge. */
+export function Result({ deals, rival, isRivalsRepeat, progress: { tries, isRepeat }, buttons, onReview }: Props) {
+  const score = getScore(deals, tries);
+  const maxScore = MAX_POINTS * deals.length;
+  const squares = deals.map((deal, index) => SQUARES[findGrade(deal, tries[index])!]).join('');
+  const url = getPermanentUrl(writeShiftLink({ deals, rival: tries, isRivalsRepeat: isRepeat }), useLiveSession());
+  const challenge = `On call ${squares} ${score}/${maxScore}${isRepeat ? ' (a repeat)' : ''}\n${url}`;
+  const { status, copy } = useCopy();
+  return (
+    <Sheet
+      title={
+        <span className={styles.score}>
+          <b>{score}</b> {`of ${maxScore}`}
+        </span>
+      }
+      buttons={
+        <>
+          <Button kind="primary" size="large" aria-live="polite" onClick={() => copy(challenge)}>
+            {status ?? 'Challenge a colleague'}
+          </Button>
+          {buttons}
+        </>
+      }
+    >
+      {rival && <p className={styles.outcome}>{describeMatch(score, getScore(deals, rival))}</p>}
+      {isRepeat && (
+        <p className={styles.note}>This score is a repeat, because you had played some of these incidents before.</p>
+      )}
+      {isRivalsRepeat && <p className={styles.note}>Your colleague’s score is a repeat.</p>}
+      <ol className={styles.rows}>
+        {deals.map((deal, index) => (
+          <Row
+            key={deal.incidentId}
+            deal={deal}
+            own={tries[index]!}
+            other={rival?.[index]}
+            onReview={() => onReview(index)}
+          />
+        ))}
+      </ol>
+      {status && <pre className={styles.challenge}>{challenge}</pre>}
+    </Sheet>
+  );
+}
+
+function describeMatch(score: number, rivalScore: number): string {
+  if (score === rivalScore) return `It’s a draw. Your colleague scored ${rivalScore} too.`;
+  return `${score > rivalScore ? 'You win' : 'Your colleague wins'} by ${Math.abs(score - rivalScore)} points.`;
+}
+
+type RowProps = {
+  readonly deal: Deal;
+  readonly own: Tries[number];
+  readonly other: Tries[number] | undefined;
+  onReview(): void;
+};
+
+function Row({ deal, own, other, onReview }: RowProps) {
+  const { title, setup, world } = getListing(deal);
+  const [points, otherPoints] = [getPoints(deal, own), other && getPoints(deal, other)];
+  const winner = points === otherPoints ? 'a draw' : points > (otherPoints ?? 0) ? 'you won' : 'they won';
+  return (
+    <li>
+      <i className={styles.square} data-grade={findGrade(deal, own)} />
+      <span>
+        {title}
+        <span className={styles.links}>
+          <button type="button" aria-label={`Debrief: ${title}`} onClick={onReview}>
+            Debrief
+          </button>{' '}
+          <a href={to.play(setup)} aria-label={`Playground: ${title}`}>
+            Playground
+          </a>{' '}
+          <a href={to.tour(TOUR_OF_WORLD[world].name)} aria-label={`Tour: ${title}`}>
+            Tour
+          </a>
+        </span>
+      </span>
+      <span className={styles.points}>
+        <b>{otherPoints === undefined ? points : `${points} : ${otherPoints}`}</b> {otherPoints !== undefined && winner}
+      </span>
+    </li>
+  );
+}

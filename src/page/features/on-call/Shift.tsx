@@ -1,0 +1,128 @@
+import { type ReactNode, useEffect, useState } from 'react';
+import { formatCounted } from '#common/format/format.ts';
+import { getScore, MAX_POINTS, type Tries } from '#runs/on-call/shift.ts';
+import type { LinkedShift } from '#runs/on-call/shiftLink.ts';
+import { chooseOption, continueShift, startShift, subscribeToShifts, useShiftProgress } from '../../state/shifts.ts';
+import { Button, type HelpSection, useHelpSection } from '../../ui/index.ts';
+import { useDoubleTapGuard } from '../screens/useDoubleTapGuard.ts';
+import { Debrief } from './Debrief.tsx';
+import { findGrade } from './grades.ts';
+import { Alert, Try } from './Incident.tsx';
+import styles from './OnCall.module.css';
+import { Result } from './Result.tsx';
+import { Sheet } from './Sheet.tsx';
+import { dropIncidents, loadIncident } from './useIncident.ts';
+import { WithIncident } from './WithIncident.tsx';
+
+const HELP: HelpSection = {
+  title: 'On call',
+  rows: [
+    { keys: ['1', '2', '3', '4'], description: 'Choose an option' },
+    { keys: ['←', 'Page Up'], description: 'Move to another option' },
+    { keys: ['→', 'Page Down'], description: 'Choose that option, skip, or go on' },
+  ],
+};
+
+export const RULES =
+  'Each time, read the picture, and choose the change that stops the damage. An incident is worth 100 points. A change that fails costs 40, and one that only helps costs 20. There’s no clock.';
+
+type Props = LinkedShift & {
+  /** At the start of the header. */
+  readonly menu?: ReactNode;
+  /** On the result, beside *Challenge a colleague*. */
+  readonly resultButtons?: ReactNode;
+};
+
+/** One shift, from its opening to its result. Memoise `deals`. */
+export function Shift({ deals, rival, isRivalsRepeat, menu, resultButtons }: Props) {
+  const progress = useShiftProgress(deals);
+  const [reviewedIndex, setReviewedIndex] = useState<number>();
+  const guardClick = useDoubleTapGuard(subscribeToShifts);
+  const tries: Tries = progress?.tries ?? [];
+  // A try's points show with its verdict, and not before.
+  const scored = progress?.screen === 'try' ? tries.slice(0, -1) : tries;
+  const upcoming = deals[tries.length];
+  useHelpSection(HELP);
+  useEffect(() => dropIncidents, []);
+  useEffect(() => void (upcoming && loadIncident(upcoming)), [upcoming]);
+
+  function getScreen(): ReactNode {
+    const start = () => startShift(deals);
+    if (progress === undefined) return <Opening {...{ deals, rival }} onStart={start} />;
+    const { screen } = progress;
+    if (screen === 'result' && reviewedIndex === undefined) {
+      const again = (
+        <Button kind="plain" onClick={start}>
+          Play these again
+        </Button>
+      );
+      const buttons = (
+        <>
+          {resultButtons}
+          {again}
+        </>
+      );
+      return <Result {...{ deals, rival, isRivalsRepeat, progress, buttons }} onReview={setReviewedIndex} />;
+    }
+    const index = screen === 'result' ? reviewedIndex! : tries.length - 1;
+    const [deal, own] = [deals[index]!, tries[index]!];
+    const goOn = screen === 'result' ? () => setReviewedIndex(undefined) : () => continueShift(deals);
+    const nextLabel = screen === 'result' ? 'Back to your score' : upcoming ? 'Next incident' : 'See your score';
+    return (
+      <WithIncident key={index} deal={deal}>
+        {(played) => {
+          if (screen === 'alert')
+            return <Alert {...{ deal, played }} tries={own} onChoose={(id) => chooseOption(deals, id)} />;
+          if (screen === 'try') return <Try {...{ deal, played }} tries={own} onContinue={goOn} />;
+          return <Debrief {...{ deal, played, nextLabel }} optionId={own.at(-1)!} onNext={goOn} />;
+        }}
+      </WithIncident>
+    );
+  }
+
+  return (
+    <div className={styles.game} data-on-call={progress?.screen ?? 'opening'} onClickCapture={guardClick}>
+      <header className={styles.header}>
+        {menu}
+        <h1>On call</h1>
+        <span
+          role="img"
+          aria-label={`Incident ${Math.max(1, tries.length)} of ${deals.length}`}
+          className={styles.squares}
+        >
+          {deals.map((deal, index) => (
+            <i
+              key={deal.incidentId}
+              className={styles.square}
+              data-grade={findGrade(deal, scored[index])}
+              data-current={index === tries.length - 1 || undefined}
+            />
+          ))}
+        </span>
+        <b>{`${getScore(deals, scored)} points`}</b>
+      </header>
+      {getScreen()}
+    </div>
+  );
+}
+
+function Opening({ deals, rival, onStart }: LinkedShift & { onStart(): void }) {
+  return (
+    <Sheet
+      title="You’re on call."
+      onNext={onStart}
+      buttons={
+        <Button kind="primary" size="large" onClick={onStart}>
+          Start the shift
+        </Button>
+      }
+    >
+      {rival && (
+        <p
+          className={styles.outcome}
+        >{`A colleague scored ${getScore(deals, rival)} of ${MAX_POINTS * deals.length} on this shift. Can you beat that?`}</p>
+      )}
+      <p>{`This shift has ${formatCounted(deals.length, 'incident')}. ${RULES}`}</p>
+    </Sheet>
+  );
+}

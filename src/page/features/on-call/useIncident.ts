@@ -1,0 +1,49 @@
+import { useEffect, useState } from 'react';
+import type { PlayedIncident } from '#runs/on-call/playIncident.ts';
+import type { Deal } from '#runs/on-call/shift.ts';
+import { createWorkerClient, type WorkerConnection } from '../../ui/workerClient.ts';
+import { startWorker } from '../../workers/startWorker.ts';
+
+type Response = { readonly id: number; readonly played: PlayedIncident };
+type Connection = WorkerConnection<Deal & { readonly id: number }, Response>;
+
+let connect = (): Connection => startWorker('incident');
+
+/** For tests, which supply a worker that runs on the main thread. */
+export function setIncidentWorkerFactory(factory: () => Connection): void {
+  connect = factory;
+}
+
+const client = createWorkerClient<Deal, Response>(() => connect());
+const incidents = new Map<string, Promise<PlayedIncident>>();
+
+/** Has the worker play an incident, once for each shift. */
+export function loadIncident(deal: Deal): Promise<PlayedIncident> {
+  const key = `${deal.incidentId}.${deal.seed}`;
+  const loading =
+    incidents.get(key) ??
+    new Promise<PlayedIncident>((resolve, reject) => client.request(deal, ({ played }) => resolve(played), reject));
+  incidents.set(key, loading);
+  loading.catch(() => incidents.delete(key));
+  return loading;
+}
+
+/** Ends the worker, and frees its results. */
+export function dropIncidents(): void {
+  client.stop();
+  incidents.clear();
+}
+
+/** Neither `played` nor `retry` is set while the worker plays it. Another deal needs another `key`. */
+export function useIncident(deal: Deal): { readonly played?: PlayedIncident; readonly retry?: () => void } {
+  const [result, setResult] = useState<{ readonly played?: PlayedIncident }>();
+  useEffect(() => {
+    if (result === undefined)
+      loadIncident(deal).then(
+        (played) => setResult({ played }),
+        () => setResult({}),
+      );
+  }, [deal, result]);
+  if (result === undefined) return {};
+  return result.played ? result : { retry: () => setResult(undefined) };
+}

@@ -122,8 +122,9 @@ export const ENTRY_KINDS = {
   seen: define('incidents\\.seen', 'a list of incidents', v.array(id)),
   missed: define('incidents\\.missed', 'a list of incidents', v.array(id)),
   tours: define('tours', 'a list of tours', v.array(id)),
-  lessonCode: define('lesson\\.[^]+\\.code', 'a valid lesson, as JSON in a string', lessonText),
-  lessonVersions: define('lesson\\.[^]+\\.versions', VERSIONS, versionList(lessonText)),
+  // A lesson's key can be very long, and a greedy match can then overflow the stack.
+  lessonCode: define('lesson\\.[^]+?\\.code', 'a valid lesson, as JSON in a string', lessonText),
+  lessonVersions: define('lesson\\.[^]+?\\.versions', VERSIONS, versionList(lessonText)),
   storyCode: define(`story\\.${ID}\\.code`, 'a story’s file, as JSON in a string', storyText),
   storyVersions: define(`story\\.${ID}\\.versions`, VERSIONS, versionList(storyText)),
   lessons: define(

@@ -6,6 +6,7 @@ const LAPTOP = { viewport: { width: 1280, height: 650 }, colorScheme: 'light', s
 /** @type {import('playwright').BrowserContextOptions} */
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
 const STORY_LINK = '#/story?s=sandbox-uneven&r=7&do=crash:worker-2@5000&t=25000&e=7';
+const INCIDENT_LINK = '#/on-call?shift=5_balancer-1.1_queue-1.1_raft-1.1_stream-1.1_database-1.1';
 const TIMEOUT_MS = 120_000;
 const SETTLE_MS = 3_000;
 
@@ -42,7 +43,7 @@ async function placeSideBySide(browser, pngs) {
  * @param {string} site
  */
 export async function captureStory(browser, site) {
-  const page = await openPage(browser, site + STORY_LINK, { viewport: { width: 1280, height: 540 } });
+  const page = await openPage(browser, site + STORY_LINK, { viewport: { width: 1280, height: 620 } });
   await page.getByRole('button', { name: 'Watch it happen', disabled: false }).waitFor();
   await delay(SETTLE_MS);
   const screenshot = await page.screenshot();
@@ -62,6 +63,26 @@ export async function capturePhone(browser, site) {
   const before = await page.screenshot();
   await getLeader(page).tap();
   await page.getByText('Commit index').waitFor();
+  await delay(SETTLE_MS);
+  const after = await page.screenshot();
+  await page.close();
+  return placeSideBySide(browser, [before, after]);
+}
+
+/**
+ * An incident of *On call* on a phone, at its alert and after the first option.
+ * @param {import('playwright').Browser} browser
+ * @param {string} site
+ */
+export async function captureIncident(browser, site) {
+  const page = await openPage(browser, site + INCIDENT_LINK, PHONE);
+  const options = page.getByRole('group', { name: 'What do you change?' }).getByRole('button');
+  await page.getByRole('button', { name: 'Start the shift' }).tap();
+  await options.first().waitFor();
+  await delay(SETTLE_MS);
+  const before = await page.screenshot();
+  await options.first().tap();
+  await page.locator('[aria-live] [data-verdict]').waitFor();
   await delay(SETTLE_MS);
   const after = await page.screenshot();
   await page.close();

@@ -53,6 +53,7 @@ const JOURNEYS = [
   'firstMinute',
   'story',
   'storyEditor',
+  'onCall',
   'phone',
   'frontPage',
   'goalsAndChoices',

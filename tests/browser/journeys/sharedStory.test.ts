@@ -17,7 +17,7 @@ import { SHARED_LINKS } from '../../support/sharedLinks.ts';
 const RUN = SHARED_LINKS['two-workers'];
 
 const whatHappened = (page: Page) => page.getByRole('link', { name: /^What happened\?/ });
-const headline = (page: Page) => page.getByRole('heading', { name: /89.timeouts/ });
+const headline = (page: Page) => page.getByRole('heading', { name: /89.jobs/ });
 
 test.for([LAPTOP, PHONE])(
   'a receiver goes from Share’s story to the playground, and back',

@@ -16,13 +16,13 @@ import { SHARED_LINKS } from '../../support/sharedLinks.ts';
 
 const STORY = SHARED_LINKS['two-workers'].replace('#/play', '#/story');
 
-const headline = (page: Page) => page.getByRole('heading', { name: /89.timeouts/ });
+const headline = (page: Page) => page.getByRole('heading', { name: /89.jobs/ });
 const screen = (page: Page, name: string) => page.locator(`[data-story="${name}"]`);
 const steps = (page: Page) => screen(page, 'steps').locator('ol > li');
 const takeOver = (page: Page) => page.getByRole('link', { name: 'Try it yourself' });
 
 async function pressUntilComparison(page: Page): Promise<void> {
-  for (let count = 0; count < 6; count++) await page.keyboard.press('PageDown');
+  for (let count = 0; count < 10; count++) await page.keyboard.press('PageDown');
   await screen(page, 'comparison').waitFor();
 }
 
@@ -47,7 +47,7 @@ test.for([LAPTOP, PHONE])(
     expect(await findAccessibilityViolations(page)).toEqual([]);
 
     await pressUntilComparison(page);
-    expect(await page.locator('[data-bar] b').allInnerTexts()).toEqual(['89', '0', '89', '10', '62']);
+    expect(await page.locator('[data-bar] b').allInnerTexts()).toEqual(['89', '0', '89', '0']);
     await page.getByText(/^Everything that was done/).click();
     expect(await page.locator('details li').count()).toBe(2);
     expect(await getHorizontalOverflow(page)).toBe(0);
@@ -61,24 +61,40 @@ test.for([LAPTOP, PHONE])(
   },
 );
 
+const DEAD_WORKER = '#/story?s=sandbox-uneven&r=7&do=crash:worker-2@5000&t=25000&e=7';
+
 test('a term opens its definition, and Try it plays the run with the fix', async ({ open }) => {
-  const { page } = await open(STORY, LAPTOP);
-  await page.getByRole('button', { name: 'Retry budget' }).press('Enter');
-  await page.getByRole('dialog', { name: 'Retry budgets' }).waitFor();
+  const { page } = await open(DEAD_WORKER, LAPTOP);
+  await page.getByRole('button', { name: 'health checks', exact: true }).press('Enter');
+  await page.getByRole('dialog', { name: /^Health check/ }).waitFor();
   await page.keyboard.press('Escape');
   await screen(page, 'summary').waitFor();
 
   await pressUntilComparison(page);
-  await page
-    .locator('[data-bar="cure"]')
-    .getByRole('link', { name: /^Troubleshoot/ })
-    .first()
-    .waitFor();
+  await page.getByRole('link', { name: /^Troubleshoot: / }).waitFor();
   // A click this soon after the screen has changed counts as a double tap.
-  await page.getByRole('link', { name: 'Try it' }).first().press('Enter');
+  await page.getByRole('link', { name: 'Try it', exact: true }).first().press('Enter');
   await waitForPlayer(page);
-  expect(await page.getByRole('switch', { name: /Autoscaling/ }).isChecked()).toBe(true);
+  expect(await page.getByRole('switch', { name: /Health checks/ }).isChecked()).toBe(true);
   await button(page, 'Pause').waitFor();
+});
+
+test('a phone’s first screen fits, and leads straight to the run with the fix and back', async ({ open }) => {
+  const { page } = await open(DEAD_WORKER, PHONE);
+  for (const part of ['[data-chart]', '[data-explanation="why"]', '[data-explanation="help"]'])
+    await expectInView(page.locator(part));
+  expect(await page.locator('[data-chart]').getAttribute('aria-label')).toMatch(/13.*health checks: 2/);
+
+  await button(page, 'Watch it with health checks').tap();
+  await screen(page, 'secondAct').waitFor();
+  await page.keyboard.press('PageUp');
+  await screen(page, 'summary').waitFor();
+  await button(page, 'Watch it with health checks').press('Enter');
+  for (let count = 0; count < 2; count++) await page.keyboard.press('PageDown');
+  await expect.poll(() => page.locator('[data-tally] span b').allInnerTexts()).toEqual(['2', '13']);
+  expect(await findAccessibilityViolations(page)).toEqual([]);
+  await page.keyboard.press('PageDown');
+  await screen(page, 'comparison').waitFor();
 });
 
 test('an embedded story leaves its page’s history alone', async ({ open }) => {
@@ -106,7 +122,7 @@ test('on a phone, Why? explains trouble that is over, and plays its steps beside
   await button(page, 'Why\\?').tap();
   await page
     .locator('[data-lead]')
-    .getByText(/orphaned job/)
+    .getByText(/job got stuck/)
     .waitFor();
   await button(page, 'Watch the steps').tap();
   const dialog = page.getByRole('dialog');

@@ -1,0 +1,132 @@
+import type { Page } from 'playwright';
+import { type Deal, dealShift, getListing, listOptions } from '#runs/on-call/shift.ts';
+import { writeShiftLink } from '#runs/on-call/shiftLink.ts';
+import { incidentIndex } from '#worlds/registry/incidentIndex.prepared.ts';
+import {
+  button,
+  expect,
+  expectInView,
+  findAccessibilityViolations,
+  getHorizontalOverflow,
+  LAPTOP,
+  PHONE,
+  test,
+  waitForPlayer,
+} from '../../support/journey.ts';
+
+const DEALS = dealShift(1, { length: 2 });
+const screen = (page: Page, name: string) => page.locator(`[data-on-call="${name}"]`);
+const findOption = (deal: Deal, verdict: string) => listOptions(deal).find((option) => option.verdict === verdict)!;
+const options = (page: Page) => page.getByRole('group', { name: 'What do you change?' }).getByRole('button');
+
+/** By keyboard, which the guard against double taps lets through. */
+const press = (page: Page, name: string) => button(page, name).press('Enter');
+
+async function reachAlert(page: Page): Promise<void> {
+  await screen(page, 'alert').locator('[data-tone]').waitFor();
+  if ((await options(page).count()) === 0) await page.keyboard.press('PageDown');
+  await options(page).first().waitFor();
+}
+
+async function tryOption(page: Page, deal: Deal, verdict: 'fixes' | 'fails'): Promise<void> {
+  await reachAlert(page);
+  await page.keyboard.press(String(listOptions(deal).indexOf(findOption(deal, verdict)) + 1));
+  await screen(page, 'try').locator('[data-counter]').waitFor();
+  await page.keyboard.press('PageDown');
+  await page.locator(`[aria-live] [data-verdict="${verdict}"]`).waitFor();
+}
+
+async function solve(page: Page, deal: Deal): Promise<void> {
+  await tryOption(page, deal, 'fixes');
+  await page.locator('[data-tone="solved"]').waitFor();
+  await page.keyboard.press('PageDown');
+  await screen(page, 'debrief').locator('[data-chart]').waitFor();
+  await page.keyboard.press('PageDown');
+}
+
+test('a shift survives a reload, Back and Continue, and its challenge is scored in another browser', async ({ open }) => {
+  const [first, second] = DEALS as [Deal, Deal];
+  const { page } = await open(writeShiftLink({ deals: DEALS }), PHONE);
+  await press(page, 'Start the shift');
+  await tryOption(page, first, 'fails');
+  expect(await findAccessibilityViolations(page)).toEqual([]);
+  await page.reload();
+  await screen(page, 'try').locator('[data-counter]').waitFor();
+  await press(page, 'Skip');
+  await press(page, 'Choose again');
+  await expect.poll(() => options(page).and(page.locator(':disabled')).count()).toBe(1);
+  expect(await findAccessibilityViolations(page)).toEqual([]);
+  await page.getByRole('button', { name: /^Inspect / }).last().press('Enter');
+  await page.getByRole('dialog').getByRole('heading', { name: 'Now' }).waitFor();
+  await page.keyboard.press('Escape');
+
+  await page.goto(page.url().replace(/#.*/, '#/'));
+  await page.getByRole('link', { name: /^Continue your shift/ }).click();
+  await expect.poll(() => options(page).and(page.locator(':disabled')).count()).toBe(1);
+  await tryOption(page, first, 'fixes');
+  await page.keyboard.press('PageDown');
+  await page.getByRole('link', { name: 'Open it in the playground' }).press('Enter');
+  await waitForPlayer(page);
+  await page.goBack();
+  await screen(page, 'debrief').locator('[data-explanation="why"]').waitFor();
+  expect(await findAccessibilityViolations(page)).toEqual([]);
+  await press(page, 'Next incident');
+  await solve(page, second);
+
+  await page.getByRole('heading', { name: '160 of 200' }).waitFor();
+  await press(page, 'Challenge a colleague');
+  const challenge = await page.locator('pre').innerText();
+  expect(challenge).toContain('🟨🟩');
+  expect(await findAccessibilityViolations(page)).toEqual([]);
+
+  const { page: colleague } = await open(challenge.slice(challenge.indexOf('#')), LAPTOP);
+  await press(colleague, 'Start the shift');
+  for (const deal of DEALS) await solve(colleague, deal);
+  await colleague.getByText(/^You win by 40/).waitFor();
+  await press(colleague, 'Play these again');
+  for (const deal of DEALS) await solve(colleague, deal);
+  await colleague.getByText(/is a repeat/).waitFor();
+});
+
+test('a clicker’s two keys choose an option, and a finger does too', async ({ open }) => {
+  const { page } = await open('#/', PHONE);
+  const link = page.getByRole('link', { name: 'Play On call' });
+  await expectInView(link);
+  await link.tap();
+  await screen(page, 'start').waitFor();
+  await page.keyboard.press('PageDown');
+  await reachAlert(page);
+  const phrase = await options(page).nth(1).innerText();
+  for (const key of ['PageUp', 'PageUp', 'PageDown']) await page.keyboard.press(key);
+  await expect.poll(() => screen(page, 'try').locator('[data-tone]').innerText()).toContain(phrase.trim());
+  await page.goBack();
+  await page.getByRole('link', { name: 'Continue your shift' }).tap();
+  await screen(page, 'try').waitFor();
+});
+
+test('a link that is cut short says so, and offers a new shift', async ({ open }) => {
+  const link = writeShiftLink({ deals: DEALS });
+  const { page } = await open(link.slice(0, link.lastIndexOf('_')), LAPTOP);
+  await expectInView(page.getByRole('alert').filter({ hasText: 'expected 2' }));
+  await press(page, 'Start a new shift');
+  await reachAlert(page);
+});
+
+test('a trainer’s link has only the chosen systems', async ({ open }) => {
+  const { page } = await open('#/on-call', LAPTOP);
+  await press(page, 'Play with a room');
+  for (const box of (await page.getByRole('checkbox').all()).slice(1)) await box.uncheck();
+  await expectInView(page.getByRole('img', { name: /QR code/ }));
+  const href = await page.getByRole('link', { name: 'Play it here' }).getAttribute('href');
+  const named = incidentIndex.filter(({ id }) => href!.includes(`_${id}.`));
+  expect(named.map(({ world }) => world)).toEqual(Array(5).fill('work-queue'));
+});
+
+test.for(dealShift(2))('$incidentId fits a phone, with its picture and all options', async (deal, { open }) => {
+  const { page } = await open(writeShiftLink({ deals: [deal] }), PHONE);
+  await press(page, 'Start the shift');
+  await reachAlert(page);
+  await expectInView(page.getByRole('heading', { name: getListing(deal).alert }));
+  for (const option of await options(page).all()) await expectInView(option);
+  expect(await getHorizontalOverflow(page)).toBe(0);
+});

@@ -1,0 +1,115 @@
+import * as fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { type Deal, dealShift, getListing, getPoints, getScore, listOptions } from '#runs/on-call/shift.ts';
+import { readShiftLink, writeShiftLink } from '#runs/on-call/shiftLink.ts';
+import { WORLD_IDS } from '#worlds/registry/ids.ts';
+import { incidentIndex } from '#worlds/registry/incidentIndex.prepared.ts';
+
+const listIds = (deal: Deal, verdict: string) =>
+  getListing(deal).options.flatMap((option) => (option.verdict === verdict ? option.id : []));
+const ALL: readonly Deal[] = incidentIndex.map(({ id, seeds }) => ({ incidentId: id, seed: seeds[0]! }));
+const read = (link: string) => readShiftLink(new URLSearchParams(link.split('?')[1]));
+
+describe('the deck', () => {
+  it('has five incidents for each system', () => {
+    expect(WORLD_IDS.map((id) => incidentIndex.filter(({ world }) => world === id).length)).toEqual([5, 5, 5, 5, 5, 5]);
+    expect(new Set(incidentIndex.map(({ id }) => id)).size).toBe(30);
+  });
+
+  it.each(ALL)('$incidentId has three or four options, of which one works and one doesn’t', (deal) => {
+    const { id, options } = getListing(deal);
+    expect([3, 4]).toContain(options.length);
+    expect(listIds(deal, 'fixes').length).toBeGreaterThan(0);
+    expect(listIds(deal, 'fixes').length).toBeLessThan(options.length);
+    expect(new Set(options.map(({ phrase }) => phrase)).size).toBe(options.length);
+    for (const part of [id, ...options.map((option) => option.id)]) expect(part).toMatch(/^[a-z\d-]+$/);
+  });
+
+  it('gives most alerts two causes with the same options, and different answers', () => {
+    const getLook = (deal: Deal) => JSON.stringify([getListing(deal).alert, getListing(deal).options.map(({ phrase }) => phrase).sort()]);
+    const hasTwin = (deal: Deal) =>
+      ALL.some((other) => getLook(other) === getLook(deal) && listIds(other, 'fixes').join() !== listIds(deal, 'fixes').join());
+    expect(ALL.filter(hasTwin).length).toBeGreaterThan(15);
+  });
+
+  it('offers “Change nothing” last, and more often than it’s right', () => {
+    const offering = ALL.filter((deal) => listOptions(deal).some(({ id }) => id === 'nothing'));
+    const right = offering.filter((deal) => listIds(deal, 'fixes').includes('nothing'));
+    for (const deal of offering) expect(listOptions(deal).at(-1)!.id).toBe('nothing');
+    expect(right.length).toBeGreaterThan(1);
+    expect(offering.length).toBeGreaterThan(2 * right.length);
+  });
+});
+
+describe('points', () => {
+  const deal = ALL.find((each) => listIds(each, 'fails').length === 3)!;
+  const helped = ALL.find((each) => listIds(each, 'helps').length > 0)!;
+
+  it.each([
+    [0, 100],
+    [1, 60],
+    [2, 20],
+    [3, 20],
+  ])('%i failed tries leave %i', (count, points) => {
+    expect(getPoints(deal, [...listIds(deal, 'fails').slice(0, count), listIds(deal, 'fixes')[0]!])).toBe(points);
+  });
+
+  it('an option that only helps costs 20, and an unsolved incident counts nothing yet', () => {
+    const tries = [listIds(helped, 'helps')[0]!, listIds(helped, 'fixes')[0]!];
+    expect(getScore([helped, deal], [tries, listIds(deal, 'fails').slice(0, 1)])).toBe(80);
+  });
+});
+
+describe('a shift', () => {
+  const getIds = (deals: readonly Deal[]) => deals.map(({ incidentId }) => incidentId);
+
+  it('has five setups', () =>
+    fc.assert(fc.property(fc.nat(), (seed) => new Set(dealShift(seed).map((deal) => getListing(deal).setup)).size === 5)));
+
+  it('keeps to the chosen systems', () => {
+    const deals = dealShift(1, { worlds: ['streams'], length: 3 });
+    expect(deals.map((deal) => getListing(deal).world)).toEqual(['streams', 'streams', 'streams']);
+  });
+
+  it('prefers unseen incidents, and then missed ones', () => {
+    const [unseen, seen] = [getIds(ALL.slice(0, 2)), getIds(ALL.slice(2))];
+    const missed = seen.slice(0, 3);
+    expect(getIds(dealShift(1, { experience: { seen, missed } })).sort()).toEqual([...unseen, ...missed].sort());
+  });
+});
+
+describe('a challenge link', () => {
+  const deals = dealShift(1);
+  const rival = deals.map((deal) => [...listIds(deal, 'fails').slice(0, 1), listIds(deal, 'fixes')[0]!]);
+  const link = writeShiftLink({ deals, rival, isRivalsRepeat: true });
+
+  it('keeps its incidents, seeds and tries', () => {
+    expect(read(link)).toEqual({ ok: true, value: { deals, rival, isRivalsRepeat: true } });
+  });
+
+  it('never opens another shift when it’s cut short', () => {
+    for (let length = link.indexOf('beat=') + 5; length < link.length; length++) {
+      const cut = read(link.slice(0, length))!;
+      // A seed's first digit can be a seed too.
+      if (cut.ok) expect(cut.value.deals.slice(0, -1)).toEqual(deals.slice(0, -1));
+      else expect(['shift', 'beat']).toContain(cut.problem.where);
+    }
+  });
+
+  it.each<[string, string, string]>([
+    ['an unknown incident', 'shift=1_mars-1.1', 'shift'],
+    ['an unknown seed', `shift=1_${deals[0]!.incidentId}.999999`, 'shift'],
+    ['too many incidents', 'shift=11', 'shift'],
+    ['tries that don’t end with a fix', `beat=${listIds(deals[0]!, 'fails')[0]}&shift=1_${deals[0]!.incidentId}.${deals[0]!.seed}`, 'beat'],
+  ])('refuses %s', (_, keys, where) => {
+    expect(read(`?${keys}`)).toMatchObject({ ok: false, problem: { where } });
+  });
+
+  it('never throws', () =>
+    fc.assert(
+      fc.property(fc.nat(link.length), fc.string(), (index, text) => {
+        const result = read(link.slice(0, index) + text + link.slice(index + 1));
+        if (result?.ok) expect(getScore(result.value.deals, result.value.rival ?? [])).toBeLessThanOrEqual(500);
+      }),
+    ));
+});

@@ -137,6 +137,7 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'runs/stories/storyRequest.ts',
     'page/features/session/analysis/useStory.ts',
     'page/features/session/analysis/DraftProgress.tsx',
+    'page/features/story/Explanations.tsx',
   ],
   // The dares, *Share*, the menu and an embed all link to a story, and none of them should load the others.
   'story-link': [

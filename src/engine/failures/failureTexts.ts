@@ -95,7 +95,7 @@ type UnsimulatedFailure = Recognition & {
 export type UnsimulatedFailures = { readonly [id: PageId]: UnsimulatedFailure };
 
 /** How a story tells a fix: "Wait longer before each retry (“backoff”), so that jobs still have tries left." */
-export type PlainFix = {
+type PlainFix = {
   /** What it does, in the imperative and in everyday words, without what it's for. */
   readonly phrase?: string;
   /** Its usual name, unless the phrase is that name. */

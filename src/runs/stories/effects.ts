@@ -19,7 +19,7 @@ import type { Replay, Replays } from './replays.ts';
  * - `ahead`: the totals and peaks after a look ahead.
  * - `repaired`: the same, if the faults end with the story.
  */
-export type Horizon = 'total' | 'end' | 'ahead' | 'repaired';
+type Horizon = 'total' | 'end' | 'ahead' | 'repaired';
 
 /** What a fix does about a harm. */
 export type FixEffect = {

@@ -1,13 +1,14 @@
-import { scaleLinear } from 'd3-scale';
-import { area, curveStepAfter, line } from 'd3-shape';
 import type { CSSProperties } from 'react';
 import { formatMoment } from '#common/format/clock.ts';
-import { maxOf } from '#common/utils/math.ts';
+import { clamp, maxOf } from '#common/utils/math.ts';
 import type { Chart, ChartLine } from '#runs/stories/story.ts';
 import { keepNumbersAttached } from '../screens/screenParts.ts';
 import styles from './StoryChart.module.css';
 
-/* The shapes are drawn in a square of 100 units that stretches to fit, and the texts are HTML, so they keep their size. */
+/*
+ * The shapes are drawn in a square of 100 units that stretches to fit, and the texts are HTML, so they keep their size.
+ * D3's scales would delay a story's first screen.
+ */
 
 /** In percent of the plot's height. Closer figures would overlap. */
 const MIN_FIGURE_DISTANCE = 22;
@@ -22,7 +23,7 @@ type ToPercent = (micros: number) => number;
 /** One harm over time. Orange is the run without the fix, and green is the run with it. */
 export function StoryChart({ chart }: { readonly chart: Chart }) {
   const { title, times, lines, marks, description } = chart;
-  const toX = scaleLinear([times[0]!, times.at(-1)!], [0, 100]).clamp(true);
+  const toX: ToPercent = (micros) => clamp((100 * (micros - times[0]!)) / (times.at(-1)! - times[0]!), 0, 100);
   const hasFix = lines.some(({ kind }) => kind === 'withoutFix');
   const getTone = ({ kind }: ChartLine) =>
     kind === 'cost' ? kind : kind === 'withFix' || (kind === 'actual' && hasFix) ? 'good' : 'bad';
@@ -67,10 +68,10 @@ export function StoryChart({ chart }: { readonly chart: Chart }) {
 type PlotProps = { readonly chart: Chart; readonly toX: ToPercent; getTone(line: ChartLine): string };
 
 function Lines({ chart: { times, lines }, toX, getTone }: PlotProps) {
-  const toY = scaleLinear([0, maxOf([1, ...lines.flatMap(({ values }) => values)])], [100, 0]);
-  const getX = (_: number, index: number) => toX(times[index]!);
-  const toLine = line<number>(getX, (value) => toY(value)).curve(curveStepAfter);
-  const toArea = area<number>(getX, 100, (value) => toY(value)).curve(curveStepAfter);
+  const max = maxOf([1, ...lines.flatMap(({ values }) => values)]);
+  const toY = (value: number) => 100 * (1 - value / max);
+  const toSteps = (values: readonly number[]) =>
+    `M0 ${toY(values[0]!)}${values.map((value, index) => `H${toX(times[index]!)}V${toY(value)}`).join('')}`;
   // A figure stands at the height of its total or peak, unless a higher one is in the way.
   let lowestY = -MIN_FIGURE_DISTANCE;
   const figures = lines
@@ -88,8 +89,8 @@ function Lines({ chart: { times, lines }, toX, getTone }: PlotProps) {
       <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
         {lines.map((each) => (
           <g key={each.kind} data-line={each.kind} data-tone={getTone(each)}>
-            {each.kind === 'actual' && <path className={styles.area} d={toArea(each.values)!} />}
-            <path className={styles.line} d={toLine(each.values)!} />
+            {each.kind === 'actual' && <path className={styles.area} d={`${toSteps(each.values)}V100H0Z`} />}
+            <path className={styles.line} d={toSteps(each.values)} />
           </g>
         ))}
       </svg>

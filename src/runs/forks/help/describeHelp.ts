@@ -46,7 +46,7 @@ function describeCost({ effect, moves }: Offer, worldId: string): string | undef
 }
 
 /** An option can stand for several of the catalogue's fixes. Its cost is that of the first one that the move adds. */
-export function findKnownCost({ setting, replaced }: Move, worldId: string): string | undefined {
+function findKnownCost({ setting, replaced }: Move, worldId: string): string | undefined {
   if (setting === undefined) return undefined;
   const { caveat, tradeOff, fixIds = [] } = setting.option;
   const fixId = fixIds.find((id) => !replaced?.fixIds?.includes(id)) ?? fixIds[0];

@@ -155,7 +155,7 @@ export function withReversibleFirst(fix: StreamsFix | undefined, parameters: Par
   return [...fixes, fix];
 }
 
-export const FASTER_HANDLER = formatProcedure(procedures['cheaper-records']);
+const FASTER_HANDLER = formatProcedure(procedures['cheaper-records']);
 
 export const hotPartition: StreamsFailure = {
   id: 'hot-partition',

@@ -44,7 +44,9 @@ async function solve(page: Page, deal: Deal): Promise<void> {
   await page.keyboard.press('PageDown');
 }
 
-test('a shift survives a reload, Back and Continue, and its challenge is scored in another browser', async ({ open }) => {
+test('a shift survives a reload, Back and Continue, and its challenge is scored in another browser', async ({
+  open,
+}) => {
   const [first, second] = DEALS as [Deal, Deal];
   const { page } = await open(writeShiftLink({ deals: DEALS }), PHONE);
   await press(page, 'Start the shift');
@@ -56,7 +58,10 @@ test('a shift survives a reload, Back and Continue, and its challenge is scored 
   await press(page, 'Choose again');
   await expect.poll(() => options(page).and(page.locator(':disabled')).count()).toBe(1);
   expect(await findAccessibilityViolations(page)).toEqual([]);
-  await page.getByRole('button', { name: /^Inspect / }).last().press('Enter');
+  await page
+    .getByRole('button', { name: /^Inspect / })
+    .last()
+    .press('Enter');
   await page.getByRole('dialog').getByRole('heading', { name: 'Now' }).waitFor();
   await page.keyboard.press('Escape');
 

@@ -26,9 +26,17 @@ describe('the deck', () => {
   });
 
   it('gives most alerts two causes with the same options, and different answers', () => {
-    const getLook = (deal: Deal) => JSON.stringify([getListing(deal).alert, getListing(deal).options.map(({ phrase }) => phrase).sort()]);
+    const getLook = (deal: Deal) =>
+      JSON.stringify([
+        getListing(deal).alert,
+        getListing(deal)
+          .options.map(({ phrase }) => phrase)
+          .sort(),
+      ]);
     const hasTwin = (deal: Deal) =>
-      ALL.some((other) => getLook(other) === getLook(deal) && listIds(other, 'fixes').join() !== listIds(deal, 'fixes').join());
+      ALL.some(
+        (other) => getLook(other) === getLook(deal) && listIds(other, 'fixes').join() !== listIds(deal, 'fixes').join(),
+      );
     expect(ALL.filter(hasTwin).length).toBeGreaterThan(15);
   });
 
@@ -64,7 +72,9 @@ describe('a shift', () => {
   const getIds = (deals: readonly Deal[]) => deals.map(({ incidentId }) => incidentId);
 
   it('has five setups', () =>
-    fc.assert(fc.property(fc.nat(), (seed) => new Set(dealShift(seed).map((deal) => getListing(deal).setup)).size === 5)));
+    fc.assert(
+      fc.property(fc.nat(), (seed) => new Set(dealShift(seed).map((deal) => getListing(deal).setup)).size === 5),
+    ));
 
   it('keeps to the chosen systems', () => {
     const deals = dealShift(1, { worlds: ['streams'], length: 3 });
@@ -100,7 +110,11 @@ describe('a challenge link', () => {
     ['an unknown incident', 'shift=1_mars-1.1', 'shift'],
     ['an unknown seed', `shift=1_${deals[0]!.incidentId}.999999`, 'shift'],
     ['too many incidents', 'shift=11', 'shift'],
-    ['tries that don’t end with a fix', `beat=${listIds(deals[0]!, 'fails')[0]}&shift=1_${deals[0]!.incidentId}.${deals[0]!.seed}`, 'beat'],
+    [
+      'tries that don’t end with a fix',
+      `beat=${listIds(deals[0]!, 'fails')[0]}&shift=1_${deals[0]!.incidentId}.${deals[0]!.seed}`,
+      'beat',
+    ],
   ])('refuses %s', (_, keys, where) => {
     expect(read(`?${keys}`)).toMatchObject({ ok: false, problem: { where } });
   });

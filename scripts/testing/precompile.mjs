@@ -9,7 +9,7 @@ import { rawText } from '../bundle.mjs';
 const ROOT = join(import.meta.dirname, '../..');
 const LAYERS = ['common', 'engine', 'worlds', 'runs', 'tools'];
 /** Their tests use the sources. No compiled folder may import them, because a module that is no entry loses its unused exports. */
-const EXCLUDED = /^(common.package.package(Command|File)|engine.recipes|runs.(export|grader|live-protocol|stories))\b/;
+const EXCLUDED = /^(common.package.package(Command|File)|engine.recipes|runs.(export|grader|live-protocol))\b/;
 
 /** @param {string} folder It must be inside `node_modules`, or Vitest transforms its files again. */
 export async function precompile(folder) {

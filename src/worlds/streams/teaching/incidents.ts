@@ -63,7 +63,7 @@ export const deck: Deck<Streams, keyof typeof remedies> = {
         ],
         consumers: [
           'fails',
-          'That adds capacity, but a partition is read in order. Whoever had this one kept retrying the same record.',
+          'That adds capacity, but a partition is read in order. Its consumer kept retrying the same record.',
         ],
         fewer: [
           'fails',

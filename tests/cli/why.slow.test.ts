@@ -10,7 +10,7 @@ test('explains the worst harm up to a moment', async () => {
 test('prints numbered steps, then the failure and its cause, then the fix', async () => {
   const { status, stdout } = await runCli(['why', 'naive']);
   expect(status).toBe(0);
-  expect(stdout).toMatch(/^Why .*\?\n( {2}\d\. .*\n){2,} {2}.*\n(?:.*\n)? {2}Fix: /);
+  expect(stdout).toMatch(/^Why .*\?\n( {2}\d\. .*\n){2,} {2}.*\n.*\n {2}Why: .*\n {2}Fix: /);
 });
 
 test('at a moment without a leader, explains that period', async () => {

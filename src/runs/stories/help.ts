@@ -30,7 +30,7 @@ export function describeHelp(replays: Replays, findings: Findings): string | und
   if (attempt) return describeAttempt(replays, findings, attempt);
   const cures = findings.failure?.cures ?? [];
   const cure = cures.find(helps);
-  if (cure) return joinSentences(describeCure(replays, cure), describeIdempotency(replays, cure, cures));
+  if (cure) return joinSentences(describeCure(replays, cure), describeIdempotency(cure, cures));
   if (isFailover(replays, findings))
     return 'Nothing needs fixing, because a short pause is the normal cost of a new leader.';
   return describeWithoutCure(replays, findings);
@@ -129,11 +129,11 @@ function describeCost(replays: Replays, cost: Difference | undefined): string | 
   return `The cost: ${tellHarm(replays, outcome, amount)}${other > 0 ? ` instead of ${formatOutcome(outcome, other)}` : ''}.`;
 }
 
-/** Idempotency removes duplicates whatever their cause, so it's named if the first fix leaves some. */
-function describeIdempotency(replays: Replays, first: Cure, cures: readonly Cure[]): string | undefined {
+/** Idempotency removes duplicates whatever their cause, so it's named even if another fix comes first. */
+function describeIdempotency(first: Cure, cures: readonly Cure[]): string | undefined {
   const complete = cures.find(({ fix, verdict }) => isIdempotency(fix.id) && verdict === 'prevented');
-  if (complete === undefined || first.verdict === 'prevented') return undefined;
-  return `To prevent them all: ${uncapitalize(introduce(getFixText(replays, complete.fix.id)))}`;
+  if (complete === undefined || complete === first) return undefined;
+  return `Ignoring a second result (“idempotency”) ${first.verdict === 'prevented' ? 'works too' : 'prevents them all'}.`;
 }
 
 /** No standard fix has helped in a replay. */

@@ -53,7 +53,8 @@ test.for([LAPTOP, PHONE])(
     expect(await getHorizontalOverflow(page)).toBe(0);
     expect(await findAccessibilityViolations(page)).toEqual([]);
 
-    await takeOver(page).click();
+    // A click this soon after the screen has changed would count as a double tap.
+    await takeOver(page).press('Enter');
     await waitForPlayer(page);
     await expect.poll(() => getPositionMicros(page)).toBe(44_000_000);
     await page.goBack();

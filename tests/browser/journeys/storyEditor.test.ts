@@ -115,9 +115,9 @@ test('a change to the run hides what it may have made false, until the author co
   await expect.poll(() => page.getByRole('button', { name: 'Still true' }).count()).toBe(4);
 
   const { page: reader } = await open(await getAddress(page), PHONE);
-  await reader.getByRole('heading', { name: /dead.letters/ }).waitFor();
+  await reader.getByRole('heading', { name: /gave up on/ }).waitFor();
   expect(await heading(reader, HEADLINE).count()).toBe(0);
-  for (let count = 0; count < 8; count++) {
+  for (let count = 0; count < 12; count++) {
     expect(await reader.getByText(/All was quiet|Still failing|Do they all succeed/).count()).toBe(0);
     await reader.keyboard.press('PageDown');
   }
@@ -147,7 +147,7 @@ test('stories with the same words stay apart, and each keeps its key', async ({ 
   await goTo(page, '#/workshops');
   await expect
     .poll(() => listStories(page).allInnerTexts())
-    .toEqual([expect.stringContaining('indexer 2'), expect.stringContaining('indexer 1')]);
+    .toEqual([expect.stringContaining('Indexer 2'), expect.stringContaining('Indexer 1')]);
   const [newer] = await listStories(page).allInnerTexts();
   await listStories(page).last().click();
   await button(page, 'Read it').click();
@@ -178,7 +178,7 @@ test('a reader keeps their bet, and a run that they change loses its headline an
   await button(reader, 'Some fail').click();
   await screen(reader, 'steps').waitFor();
   await waitForIdle(reader);
-  for (let count = 0; count < 8; count++) await reader.keyboard.press('PageDown');
+  for (let count = 0; count < 12; count++) await reader.keyboard.press('PageDown');
   await reader.getByRole('link', { name: 'Try it yourself' }).press('Enter');
   await waitForPlayer(reader);
   await reader.getByRole('switch', { name: /^Idempotent/ }).click();
@@ -187,8 +187,13 @@ test('a reader keeps their bet, and a run that they change loses its headline an
   expect(await reader.getByText(/INC-412|Dana/).count()).toBe(0);
   await reader.goBack();
   await screen(reader, 'comparison').waitFor();
-  await reader.goBack();
-  await reader.getByText('You were right:').waitFor();
+  // The second act lies between the summary and the bars.
+  await expect
+    .poll(async () => {
+      await reader.goBack();
+      return reader.getByText('You were right:').count();
+    })
+    .toBe(1);
 
   await goTo(reader, changed.replace('#/play', '#/story'));
   await reader.getByRole('heading', { name: /dead.letters/ }).waitFor();
@@ -294,7 +299,7 @@ test('an incident is told without touching the address', async ({ open }) => {
   const { page: reader } = await open(await getAddress(page), PHONE);
   await heading(reader, HEADLINE).waitFor();
   const measured = await reader.getByRole('region', { name: /^Measured/ }).innerText();
-  for (const fact of [/payments database/, /duplicates/, /idempotent/i]) expect(measured).toMatch(fact);
+  for (const fact of [/payments database/, /done twice/, /idempoten/i]) expect(measured).toMatch(fact);
   expect(await reader.locator('body').innerText()).not.toMatch(/photo/i);
 });
 

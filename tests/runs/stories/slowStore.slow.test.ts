@@ -10,10 +10,10 @@ const slowDown = (factor: number) =>
 describe('a store that is 12 times slower from 10 s, for 40 s', () => {
   const story = draftStory(slowDown(12));
 
-  it('causes duplicates, which a longer visibility timeout would have prevented', () => {
+  it('causes duplicates, which idempotency would have removed', () => {
     expect(story.outcomeId).toBe('duplicates');
-    expect(story.comparison.bars.find(({ trial }) => trial?.rowId === 'visibility')?.amount).toBe(0);
-    expect(story.failure?.id).toBe('visibility-too-short');
+    expect(story.comparison.bars.find(({ trial }) => trial?.rowId === 'idempotent')?.amount).toBe(0);
+    expect(story.help).toMatch(/idempoten/i);
   });
 
   it('is told from its start to its end', () => {

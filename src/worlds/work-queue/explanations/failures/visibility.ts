@@ -171,8 +171,11 @@ export const visibilityTooShort: WorkQueueFailure = {
     return {
       cause: describeLongJob(run, expiry),
       explanation: `${explainVisibility(parameters)} ${delay} longer than that, and the queue can’t tell slow from dead. ${explainExtraTry(harmId)}`,
-      // If late deletes are refused, an idempotent job would still come back for ever.
-      fixes: [...fixes, lateDeleteAccepted && { id: 'idempotent', changes: { idempotent: true } }],
+      // If late deletes are refused, an idempotent job would still come back for as long as it's that slow.
+      fixes: [
+        ...fixes,
+        (lateDeleteAccepted || run.findFault('slow')?.hasEnded) && { id: 'idempotent', changes: { idempotent: true } },
+      ],
     };
   },
 };

@@ -14,6 +14,7 @@ export const REFERENCE_PAGES: readonly (Link & { readonly page: Route['page'] })
 /** The header's links, each with the pages that belong to it. */
 export const SECTIONS: readonly (Link & { readonly pages: readonly Route['page'][] })[] = [
   { label: 'Playground', href: to.playground, pages: ['play', 'scenarios'] },
+  { label: 'On call', href: to.onCall, pages: ['on-call'] },
   { label: 'Build', href: to.programs, pages: ['programs'] },
   { label: 'Workshops', href: to.workshops, pages: ['workshops', 'trainers', 'run-sheet', 'own-lesson', 'lab'] },
   { label: 'Troubleshoot', href: to.failures(), pages: ['failures', 'check', 'import'] },

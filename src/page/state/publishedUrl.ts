@@ -9,3 +9,7 @@ export function findPublishedUrl(): string | undefined {
   const url = document.documentElement.dataset.site ?? `${location.origin}${location.pathname}`;
   return /^https?:\/\/[^/]/.test(url) && !LOCAL_HOST.test(new URL(url).hostname) ? url : undefined;
 }
+
+/** Whether only this computer can open an address. A file on its disk has no host name. */
+export const isLocalUrl = (url: string): boolean =>
+  ['localhost', '127.0.0.1', '[::1]', ''].includes(new URL(url).hostname);

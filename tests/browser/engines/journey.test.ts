@@ -5,6 +5,9 @@ import { BufferSource, EncodedPacketSink, Input, MP4 } from 'mediabunny';
 import sirv from 'sirv';
 import { afterEach, beforeEach, describe, expect, inject, onTestFinished, test } from 'vitest';
 import { readLink } from '#engine/simulation/scenarios/link.ts';
+import { playIncident } from '#runs/on-call/playIncident.ts';
+import { type Deal, dealShift, listOptions } from '#runs/on-call/shift.ts';
+import { writeShiftLink } from '#runs/on-call/shiftLink.ts';
 import { draftStory } from '#runs/stories/draftStory.ts';
 import { catalogue } from '#worlds/registry/library.ts';
 import { requestLink } from '../../runs/stories/support.ts';
@@ -194,6 +197,24 @@ describe.each(ENGINES.map((engine) => [engine.name, engine] as const))('%s', (_,
       return (await getTexts('[data-story="comparison"]')).length > 0;
     });
     expect(await getTexts('[data-bar] b')).toEqual(story.comparison.bars.map(({ figure }) => figure));
+  });
+
+  test('at phone width, a user plays an incident of On call, with the same figures as in Node', async () => {
+    const [deal] = dealShift(1, { length: 1 }) as [Deal];
+    const options = listOptions(deal);
+    const fixIndex = options.findIndex(({ verdict }) => verdict === 'fixes');
+    await page.resize(PHONE);
+    await page.goto(inject('pageUrl') + writeShiftLink({ deals: [deal] }));
+    await page.click('button', /^Start the shift/);
+    await page.waitFor('[data-on-call="alert"] fieldset');
+    await page.click(`[aria-keyshortcuts="${fixIndex + 1}"]`);
+    await page.waitFor('[aria-live] [data-verdict="fixes"]');
+    const figure = await page.evaluate(() => document.querySelector('[data-counter] b')!.textContent);
+    expect(figure.replace(/\s/g, ' ')).toBe(playIncident(deal).options[options[fixIndex]!.id]!.harm.figures.at(-1));
+    await page.type('body', Key.pageDown);
+    await page.waitFor('[data-on-call="debrief"] [data-chart]');
+    await page.type('body', Key.pageDown);
+    await page.waitFor('h2', /^100 of 100/);
   });
 
   test('a user steps to an election, opens a vote request and drops it', async () => {

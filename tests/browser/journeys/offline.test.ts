@@ -4,6 +4,7 @@ import { gzipSync } from 'node:zlib';
 import type { Page } from 'playwright';
 import { inject } from 'vitest';
 import { button, expect, expectAbsent, reloadWhenIdle, waitForPlayer } from '../../support/journey.ts';
+import { ONE_INCIDENT, playOneIncident } from '../../support/shiftPage.ts';
 import { type Host, OFFLINE_NOTICE, test } from '../../support/staticHost.ts';
 import { clickThrough } from '../../support/tourPage.ts';
 import { writeRule } from '../../support/writeRule.ts';
@@ -102,4 +103,11 @@ test('offline, the search leads to a failure’s page, and Workshop 4 to the lab
   await expectAbsent(surprise.filter({ visible: true }));
   await page.getByText('Show what happens, and why').click();
   await surprise.waitFor();
+});
+
+test('a shift works offline', async ({ page, host }) => {
+  await cacheAndDisconnect(page, host);
+  await page.goto(host.url + ONE_INCIDENT);
+  await reloadWhenIdle(page);
+  await playOneIncident(page);
 });

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright';
-import { type Deal, dealShift, getListing, listOptions } from '#runs/on-call/shift.ts';
+import { type Deal, dealShift, getListing } from '#runs/on-call/shift.ts';
 import { writeShiftLink } from '#runs/on-call/shiftLink.ts';
 import { incidentIndex } from '#worlds/registry/incidentIndex.prepared.ts';
 import {
@@ -13,36 +13,12 @@ import {
   test,
   waitForPlayer,
 } from '../../support/journey.ts';
+import { options, reachAlert, screen, solve, tryOption } from '../../support/shiftPage.ts';
 
 const DEALS = dealShift(1, { length: 2 });
-const screen = (page: Page, name: string) => page.locator(`[data-on-call="${name}"]`);
-const findOption = (deal: Deal, verdict: string) => listOptions(deal).find((option) => option.verdict === verdict)!;
-const options = (page: Page) => page.getByRole('group', { name: 'What do you change?' }).getByRole('button');
 
 /** By keyboard, which the guard against double taps lets through. */
 const press = (page: Page, name: string) => button(page, name).press('Enter');
-
-async function reachAlert(page: Page): Promise<void> {
-  await screen(page, 'alert').locator('[data-tone]').waitFor();
-  if ((await options(page).count()) === 0) await page.keyboard.press('PageDown');
-  await options(page).first().waitFor();
-}
-
-async function tryOption(page: Page, deal: Deal, verdict: 'fixes' | 'fails'): Promise<void> {
-  await reachAlert(page);
-  await page.keyboard.press(String(listOptions(deal).indexOf(findOption(deal, verdict)) + 1));
-  await screen(page, 'try').locator('[data-counter]').waitFor();
-  await page.keyboard.press('PageDown');
-  await page.locator(`[aria-live] [data-verdict="${verdict}"]`).waitFor();
-}
-
-async function solve(page: Page, deal: Deal): Promise<void> {
-  await tryOption(page, deal, 'fixes');
-  await page.locator('[data-tone="solved"]').waitFor();
-  await page.keyboard.press('PageDown');
-  await screen(page, 'debrief').locator('[data-chart]').waitFor();
-  await page.keyboard.press('PageDown');
-}
 
 test('a shift survives a reload, Back and Continue, and its challenge is scored in another browser', async ({
   open,
@@ -62,7 +38,7 @@ test('a shift survives a reload, Back and Continue, and its challenge is scored 
     .getByRole('button', { name: /^Inspect / })
     .last()
     .press('Enter');
-  await page.getByRole('dialog').getByRole('heading', { name: 'Now' }).waitFor();
+  await page.getByRole('dialog').getByRole('heading', { name: 'Now', exact: true }).waitFor();
   await page.keyboard.press('Escape');
 
   await page.goto(page.url().replace(/#.*/, '#/'));

@@ -19,6 +19,7 @@ import {
   waitForPlayer,
   waitUntilPlayable,
 } from '../../support/journey.ts';
+import { ONE_INCIDENT, playOneIncident } from '../../support/shiftPage.ts';
 import { clickThrough, expectScreen } from '../../support/tourPage.ts';
 
 const SITE = 'https://example.org/lockstep/';
@@ -144,4 +145,8 @@ test('a tour works from the disk, and Back goes to its previous screen', async (
   await clickThrough(page);
   await page.goBack();
   await expectScreen(page, 'checks result');
+});
+
+test('a shift works from the disk', async ({ disk }) => {
+  await playOneIncident(await disk.open(ONE_INCIDENT));
 });

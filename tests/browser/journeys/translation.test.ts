@@ -1,6 +1,7 @@
 import type { Page } from 'playwright';
 import { vi } from 'vitest';
 import { expect, LAPTOP, type OpenPage, primaryButton, test, waitForIdle } from '../../support/journey.ts';
+import { ONE_INCIDENT, playOneIncident } from '../../support/shiftPage.ts';
 import { type TranslatorKind, translatePage } from '../../support/translator.ts';
 import { WAIT_TIMEOUT_MS } from '../../support/waitTimeout.ts';
 
@@ -71,4 +72,10 @@ test('a translated Build keeps its run current, and leaves the code and the API 
   const page = await compare(open, '#/build/worker', 'merge', [seek(1_000), seek(3_000), press(/^step$/i)]);
   expect(await page.locator('font').count()).toBeGreaterThan(0);
   expect(await page.locator(':is(code, pre, samp, .cm-editor) font').count()).toBe(0);
+});
+
+test.for(['merge', 'reuse'] as const)('a shift keeps its score with the translator “%s”', async (kind, { open }) => {
+  const { page } = await open(ONE_INCIDENT, LAPTOP);
+  await playOneIncident(page, () => page.evaluate(translatePage, kind));
+  expect(await page.locator('[data-on-call] > header').innerText()).toMatch(/60 points/i);
 });

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { formatPackageCommand } from '#common/package/packageCommand.ts';
 import { getLiveUrl } from '../../state/absoluteUrl.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
+import { isLocalUrl } from '../../state/publishedUrl.ts';
 import { copyText } from '../../ui/clipboard.ts';
 import { Button, Dialog, LinkIcon, StatusLine } from '../../ui/index.ts';
 import { QrCode } from '../../ui/QrCode.tsx';
@@ -11,7 +12,6 @@ import styles from './FrontPageQrDialog.module.css';
 export function FrontPageQrDialog({ onClose }: { readonly onClose: () => void }) {
   const live = useLiveSession();
   const url = getLiveUrl('#/', live);
-  const isLocal = ['localhost', '127.0.0.1', '[::1]'].includes(new URL(url).hostname);
   const [status, setStatus] = useState('');
   const copy = async () =>
     setStatus(
@@ -27,7 +27,7 @@ export function FrontPageQrDialog({ onClose }: { readonly onClose: () => void })
           {url}
         </p>
         <p className={styles.hint}>
-          {isLocal
+          {isLocalUrl(url)
             ? `This address works on this computer only. Phones can open the page in live mode: “${formatPackageCommand('live')}”.`
             : 'Are you running a workshop? Show this code on the projector and let people scan it. To get a code for a single scenario, open that scenario and press Share.'}
         </p>

@@ -5,6 +5,7 @@ import { WORLD_IDS, type WorldId } from '#worlds/registry/ids.ts';
 import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
 import { getLiveUrl } from '../../state/absoluteUrl.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
+import { isLocalUrl } from '../../state/publishedUrl.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { Button, Checkbox, Dialog, LinkButton } from '../../ui/index.ts';
 import { QrCode } from '../../ui/QrCode.tsx';
@@ -51,9 +52,7 @@ export function RoomDialog({ onClose }: { onClose(): void }) {
         ))}
       </fieldset>
       {url ? <pre className={styles.challenge}>{url}</pre> : <p role="status">Choose at least one system.</p>}
-      {url && /^https?:\/\/(localhost|127\.)/.test(url) && (
-        <p>Other devices can’t open this address, so use a hosted copy of Lockstep.</p>
-      )}
+      {url && isLocalUrl(url) && <p>Other devices can’t open this address, so use a hosted copy of Lockstep.</p>}
     </Dialog>
   );
 }

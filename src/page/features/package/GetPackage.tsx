@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import { packageFile } from '#common/package/packageFile.prepared.ts';
 import { areLinksTemporary, getOtherSiteUrl } from '../../state/absoluteUrl.ts';
+import { isLocalUrl } from '../../state/publishedUrl.ts';
 import { to } from '../../state/route.ts';
 import { checkForNewVersion, UpdateButton, useNewVersion } from '../../ui/index.ts';
 
@@ -9,8 +10,7 @@ const isPackageBesidePage = (): boolean => document.querySelector('meta[name="pa
 
 /** The package's address for a message. Undefined if this page lacks it, or others may not reach it. */
 export function findPackageUrl(): string | undefined {
-  const isLocal = ['localhost', '127.0.0.1', '[::1]', ''].includes(location.hostname);
-  const isPublished = !isLocal && !areLinksTemporary() && getOtherSiteUrl() === undefined;
+  const isPublished = !isLocalUrl(location.href) && !areLinksTemporary() && getOtherSiteUrl() === undefined;
   return isPublished && isPackageBesidePage() ? new URL(packageFile, document.baseURI).href : undefined;
 }
 

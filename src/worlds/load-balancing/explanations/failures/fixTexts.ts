@@ -116,6 +116,7 @@ export const fixTexts = {
   'tolerant-checks': {
     name: 'Make the health checks more tolerant',
     phrase: 'Give a worker more time to answer pings',
+    term: 'health check timeout',
     soThat: 'a busy worker isn’t taken for dead',
     steps: 'In Kubernetes, changing a probe replaces the pods, so add capacity first.',
     price:

@@ -76,6 +76,7 @@ export const fixTexts = {
   'smaller-batch': {
     name: 'Fetch smaller batches',
     phrase: 'Fetch fewer records at a time',
+    term: 'smaller batches',
     soThat: 'a consumer checks in sooner',
     steps:
       'In Java, lower `max.poll.records` until a batch takes at most half the max poll interval. Confluent’s .NET consumer returns one record at a time, so it has no batch to shrink.',

@@ -188,15 +188,14 @@ test('a reader keeps their bet, and a run that they change loses its headline an
   await reader.goBack();
   await screen(reader, 'comparison').waitFor();
   // The second act lies between the summary and the bars.
-  await expect
-    .poll(async () => {
-      await reader.goBack();
-      return reader.getByText('You were right:').count();
-    })
-    .toBe(1);
+  while (!(await screen(reader, 'summary').isVisible())) {
+    await reader.goBack();
+    await waitForIdle(reader);
+  }
+  await reader.getByText('You were right:').waitFor();
 
   await goTo(reader, changed.replace('#/play', '#/story'));
-  await reader.getByRole('heading', { name: /dead.letters/ }).waitFor();
+  await reader.getByRole('heading', { name: /gave up on \d+.jobs/ }).waitFor();
   expect(await reader.getByText(/^By |INC-412/).count()).toBe(0);
 });
 

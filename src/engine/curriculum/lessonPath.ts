@@ -17,7 +17,7 @@ export type PlacedStep = {
   /** The step that plays the fix of this step's verdict: the next one, or an optional one. */
   readonly fix?: string | undefined;
   /** The first step of each detour. */
-  readonly links: readonly { readonly label: string; readonly step: string; readonly isInVerdict?: true }[];
+  readonly links: readonly (Pick<Detour, 'label' | 'isInVerdict' | 'isButton'> & { readonly step: string })[];
 };
 
 export type LessonPath = {
@@ -88,9 +88,9 @@ export function getLessonPath(content: Content): LessonPath {
       links: more
         .filter((detour) => detour === choiceDetour || detour !== fixDetour)
         .flatMap((detour) => {
-          const { label, isInVerdict, isPlanOnly } = detour;
+          const { steps: _, isPlanOnly, ...link } = detour;
           const first = addDetour(detour);
-          return isPlanOnly ? [] : { label, step: first, ...(isInVerdict && { isInVerdict }) };
+          return isPlanOnly ? [] : { ...link, step: first };
         }),
     };
   }

@@ -36,6 +36,8 @@ export type Detour<Id extends string = string> = {
   readonly steps: readonly Step<Id>[];
   /** The link follows the verdict's text, so a phone and the projector show it too. It takes the place of a `closerLook`. */
   readonly isInVerdict?: true;
+  /** An activity instead of further reading, so it has a button, which the projector shows without *Tools*. */
+  readonly isButton?: true;
   /** Only a plan can have these steps, so there is no link. */
   readonly isPlanOnly?: true;
 };
@@ -109,6 +111,8 @@ export type ReadStep<Id extends string = string> = StillStep<Id> & {
   readonly isContinuation?: true;
   /** A figure or table below the text. `takeaways` ends a workshop. */
   readonly part?: 'photo' | 'names' | 'ladder' | 'policies' | 'takeaways';
+  /** The step plays this shift of *On call*. */
+  readonly deals?: readonly { readonly incidentId: string; readonly seed: number }[];
   /** For `takeaways`. */
   readonly checks?: readonly Check[];
   /** For `takeaways`: fixes to list although the main path doesn't play them. */

@@ -44,6 +44,10 @@ export type StepState = {
   readonly isOwnRun?: boolean;
   /** The user has asked to be shown how a goal is met, so its preset plays without a bet. */
   readonly isSolution?: boolean;
+  /** The step's shift of *On call* fills the window. */
+  readonly isShiftOpen?: boolean;
+  /** The participant followed the presenter until they opened that shift. */
+  readonly wasFollowing?: boolean;
   /** The options of a choice whose verdicts the user has seen. */
   readonly tried?: readonly number[] | undefined;
   /** The user has opened the result of a choice's option. */

@@ -45,8 +45,13 @@ export type ParticipantSession = LiveSessionBase & {
   readonly reportScore: (roundKey: string, seconds: number) => void;
   /** Reports a value that the participant has tried at a goal. It counts only while the presenter has that goal open. */
   readonly reportTry: (goal: Poll, actionId: string, value: number) => void;
+  /** Reports the tries so far in a shift of *On call*. Only the first play counts. */
+  readonly reportShift: (shiftKey: string, tries: readonly (readonly string[])[]) => void;
   /** Stops following until the presenter goes to another step. */
   readonly stepAside: () => void;
+  /** Stops following until `startFollowing`, even across a reload. */
+  readonly keepPlace: () => void;
+  readonly startFollowing: () => void;
   /** Reports how the participant's rule did in the test cases of an exercise. */
   readonly reportChecks: (exerciseId: string, testCases: readonly GradedTestCase[]) => void;
   /** Reports how the same rule did in many random runs. */

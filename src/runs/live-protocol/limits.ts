@@ -23,6 +23,10 @@ export const LIVE_LIMITS = {
   /** Maximum number of game rounds with a score per participant, and the highest score. */
   maxScores: 8,
   maxScoreSeconds: 99_999,
+  /** Maximum number of shifts of *On call* per participant, of incidents in each, and of tries at each incident. */
+  maxShifts: 6,
+  maxIncidents: 3,
+  maxTries: 4,
   /** Maximum number of goals' settings per participant, and of tried values for each. */
   maxSettings: 32,
   maxTriedValues: 12,

@@ -202,6 +202,14 @@ const triedValues = v.pipe(
   v.maxEntries(LIVE_LIMITS.maxSettings),
 );
 
+const incidentTries = v.pipe(v.array(name), v.maxLength(LIVE_LIMITS.maxTries), v.readonly());
+
+/** The options that were tried at each incident of a shift. The presenter checks them, and computes the score. */
+const shifts = v.pipe(
+  v.record(tallyKey, v.pipe(v.array(incidentTries), v.maxLength(LIVE_LIMITS.maxIncidents), v.readonly())),
+  v.maxEntries(LIVE_LIMITS.maxShifts),
+);
+
 /** Everything that one participant has handed in. */
 const submission = v.strictObject({
   /** The index of the chosen answer, by question. */
@@ -217,6 +225,7 @@ const submission = v.strictObject({
   ),
   scores: v.optional(scores),
   triedValues: v.optional(triedValues),
+  shifts: v.optional(shifts),
 });
 
 /** Submissions by participant id, without names. */

@@ -33,7 +33,13 @@ function mergeEntries<Value>(
 const addValues = (older: number[], newer: number[]): number[] =>
   [...new Set([...older, ...newer])].slice(0, LIVE_LIMITS.maxTriedValues);
 
-/** An entry of `newer` replaces the one for the same question, text field or exercise. Solved dares, tried values and best scores stay. */
+type Tries = NonNullable<Submission['shifts']>[string];
+
+/** A play only ever adds tries, so any others are from an earlier moment or from a second play. */
+const keepFirstPlay = (older: Tries, newer: Tries): Tries =>
+  older.every((ids, incident) => ids.every((id, index) => newer[incident]?.[index] === id)) ? newer : older;
+
+/** An entry of `newer` replaces the one for the same question, text field or exercise. Solved dares, tried values, tries and best scores stay. */
 export function mergeSubmissions(older: Submission, newer: Partial<Submission>): Submission {
   const { bets, sentences, results = [] } = newer;
   const isReplaced = (old: ExerciseScore) => results.some(({ exercise }) => exercise === old.exercise);
@@ -41,6 +47,7 @@ export function mergeSubmissions(older: Submission, newer: Partial<Submission>):
   const programs = (newer.programs ?? []).reduce(addProgram, older.programs ?? []);
   const scores = mergeEntries(older.scores, newer.scores, Math.min, LIVE_LIMITS.maxScores);
   const triedValues = mergeEntries(older.triedValues, newer.triedValues, addValues, LIVE_LIMITS.maxSettings);
+  const shifts = mergeEntries(older.shifts, newer.shifts, keepFirstPlay, LIVE_LIMITS.maxShifts);
   return limitSize({
     bets: { ...older.bets, ...bets },
     sentences: Object.fromEntries(
@@ -51,6 +58,7 @@ export function mergeSubmissions(older: Submission, newer: Partial<Submission>):
     ...(programs.length > 0 && { programs }),
     ...(scores && { scores }),
     ...(triedValues && { triedValues }),
+    ...(shifts && { shifts }),
   });
 }
 

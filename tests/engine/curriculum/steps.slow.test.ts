@@ -111,7 +111,9 @@ describe.each(workshops)('$lesson.id', ({ lesson, content, path, main, placed, s
         expect.soft(label.length, label).toBeLessThanOrEqual(MAX_LABEL_LENGTHS.link);
       const { links = [] } = path.all.get(step.id) ?? {};
       const inVerdict = links.filter(({ isInVerdict }) => isInVerdict).length;
-      expect.soft(links.length - inVerdict, step.id).toBeLessThanOrEqual(isPlayed(step) ? 1 : 3);
+      const buttons = links.filter(({ isButton }) => isButton).length;
+      expect.soft(buttons, step.id).toBeLessThanOrEqual(step.id === 'recap' ? 1 : 0);
+      expect.soft(links.length - inVerdict - buttons, step.id).toBeLessThanOrEqual(isPlayed(step) ? 1 : 3);
       expect.soft(inVerdict, step.id).toBeLessThanOrEqual(isPlayed(step) && !step.closerLook ? 1 : 0);
     }
   });

@@ -29,6 +29,11 @@ test.each([
   { scores: { one: LIVE_LIMITS.maxScoreSeconds + 1 } },
   { scores: { ['k'.repeat(201)]: 1 } },
   { scores: withKeys(LIVE_LIMITS.maxScores + 1, 1) },
+  { shifts: { one: 300 } },
+  { shifts: { one: [['<b>']] } },
+  { shifts: { one: [Array(LIVE_LIMITS.maxTries + 1).fill('a')] } },
+  { shifts: { one: Array(LIVE_LIMITS.maxIncidents + 1).fill([]) } },
+  { shifts: withKeys(LIVE_LIMITS.maxShifts + 1, []) },
   { triedValues: { limit: ['8'] } },
   { triedValues: { limit: Array(LIVE_LIMITS.maxTriedValues + 1).fill(1) } },
   { triedValues: withKeys(LIVE_LIMITS.maxSettings + 1, [1]) },
@@ -39,6 +44,7 @@ test.each([
 test('many messages together stay within the limits', () => {
   const updates = Array.from({ length: 20 }, (_, index) => ({
     scores: withKeys(LIVE_LIMITS.maxScores, 1, `${index} `),
+    shifts: { [index]: [['a']] },
     triedValues: { ...withKeys(5, [1], `${index} `), limit: [index] },
   }));
   expect(parseUpdateWith(updates.reduce(applyChange, EMPTY_SUBMISSION))).toBeDefined();

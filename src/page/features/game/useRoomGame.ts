@@ -5,7 +5,7 @@ import type { RoomTallies, ShownGame } from '../lessons/tallies.ts';
 import { getRoundKey, withSizesShown } from './round.ts';
 import { usePolicyScores } from './usePolicyScores.ts';
 
-export type RoomGame = {
+type RoomGame = {
   /** Each person's best score, the best first. */
   readonly rounds: readonly { readonly label: string; readonly scores: readonly number[] }[];
   /** Empty until they have run. */

@@ -76,7 +76,10 @@ function createParticipantSession(client: ParticipantClient): ParticipantSession
     answerPoll: client.answerPoll,
     reportScore: client.reportScore,
     reportTry: client.reportTry,
+    reportShift: client.reportShift,
     stepAside: client.stepAside,
+    keepPlace: client.keepPlace,
+    startFollowing: client.startFollowing,
     reportChecks(exercise, testCases) {
       const checks = testCases.flatMap((testCase) => testCase.checks);
       // A check may run in several test cases, and counts once.

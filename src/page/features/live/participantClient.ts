@@ -28,6 +28,7 @@ import type {
 } from '#runs/live-protocol/messages.ts';
 import { DARE_ID_PATTERN, packGesture } from '#runs/live-protocol/messages.ts';
 import { applyChange, EMPTY_SUBMISSION, findSubmittedProgram } from '#runs/live-protocol/submissions.ts';
+import type { Tries } from '#runs/on-call/shift.ts';
 import { getComparison } from '#runs/playback/comparison.ts';
 import { type EditableScenario, getEntryMicros } from '#runs/playback/editableScenario.ts';
 import { followPresenter } from '#runs/playback/followPresenter.ts';
@@ -122,6 +123,7 @@ export type ParticipantClient = {
   readonly answerPoll: (poll: Poll, answerIndex: number) => void;
   readonly reportScore: (roundKey: string, seconds: number) => void;
   readonly reportTry: (goal: Poll, actionId: string, value: number) => void;
+  readonly reportShift: (shiftKey: string, tries: Tries) => void;
   /** Updates the store and sends the change to the server. */
   readonly submit: (change: Partial<Pick<ParticipantState, 'name' | 'sentences' | 'tried'>>) => void;
   readonly setNameDraft: (text: string | undefined) => void;
@@ -132,6 +134,7 @@ export type ParticipantClient = {
   readonly stopFollowing: () => void;
   /** Stops following until the presenter goes to another step. */
   readonly stepAside: () => void;
+  readonly keepPlace: () => void;
 };
 
 const customLessons = lazyModule(() => import('../authoring/lessons/presentedLesson.ts'));
@@ -142,7 +145,7 @@ const HTTP_OK = 200;
 const RETRY_DELAY_MS = 1_000;
 const MAX_CACHED_SCENARIOS = 20;
 
-/** Holds a `Detachment` while the page updates itself, so that the presenter's run doesn't replace the participant's own. */
+/** Holds a `Detachment` while the page updates itself or a shift is open, so that the presenter's run doesn't replace the participant's own. */
 const DETACHMENT_KEY = 'lockstep.detached';
 
 type Detachment = { readonly leftStep: string | undefined; readonly isTryingGoal: boolean };
@@ -525,6 +528,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
   const isGoalOpen = () => store.getState().openPoll?.kind === 'goal';
 
   function startFollowing(): void {
+    writeTabValue(DETACHMENT_KEY, undefined);
     leftStep = undefined;
     earlyGame = undefined;
     isTryingGoal = false;
@@ -611,6 +615,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     answerPoll,
     reportScore,
     reportTry,
+    reportShift: (shiftKey, tries) => submitter.submit({ shifts: { [shiftKey]: tries } }),
     submit(change) {
       submitter.submit(change);
       // The submitter merges the sentences, also those of other tabs.
@@ -624,6 +629,11 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     stopFollowing,
     startFollowing,
     stepAside,
+    keepPlace() {
+      leftStep = undefined;
+      stopFollowing();
+      saveDetachment();
+    },
     attach(session) {
       const comparison = getComparison(session);
       let frameLoop: ReturnType<typeof startFrameLoop> | undefined;

@@ -6,6 +6,7 @@ import {
   countPassed,
   countTries,
 } from '#runs/live-protocol/submissions.ts';
+import { readShiftLink } from '#runs/on-call/shiftLink.ts';
 import { exercises } from '#worlds/registry/exercises.ts';
 import { lessons } from '#worlds/registry/lessons.ts';
 import { programList } from '#worlds/registry/workshops/programList.prepared.ts';
@@ -20,6 +21,7 @@ import {
   renderSessionSummary,
   type SessionSummary,
 } from '../room/sessionSummary.ts';
+import { getShiftResults } from '../room/shiftResults.ts';
 import { getRecordedPolls, getRecordedRuns, type WorkshopRecord } from './workshopRecord.ts';
 
 export const getLessonTitle = (id: string): string =>
@@ -53,6 +55,13 @@ function summarizeGames({ games }: WorkshopRecord, submissions: readonly Submiss
   });
 }
 
+function summarizeShifts(submissions: readonly Submission[]): SessionSummary['shifts'] {
+  return [...new Set(submissions.flatMap(({ shifts = {} }) => Object.keys(shifts)))]
+    .map((shift) => readShiftLink(new URLSearchParams({ shift })))
+    .flatMap((linked) => (linked?.ok ? getShiftResults(linked.value.deals, submissions) : []))
+    .filter(({ incidents }) => incidents.some(({ playerCount }) => playerCount > 0));
+}
+
 function summarizeTries({ settings }: WorkshopRecord, submissions: readonly Submission[]): SessionSummary['tries'] {
   return settings.flatMap(({ key, goal, label, values }) => {
     const tried = values
@@ -73,6 +82,7 @@ export function summarizeRecord(record: WorkshopRecord): SessionSummary {
     polls: getRecordedPolls(record),
     formatPeople: String,
     games: summarizeGames(record, submissions),
+    shifts: summarizeShifts(submissions),
     tries: summarizeTries(record, submissions),
     sentences: groupAnswersByQuestion(collectSentences(submissions)).map(({ question, texts }) => ({
       question,

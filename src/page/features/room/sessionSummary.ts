@@ -4,6 +4,7 @@ import { areLinksTemporary, getPermanentUrl, type LiveHost, REPLAY_QUERY } from 
 import { GOAL_MET } from '../lessons/polls.ts';
 import type { ShownGame, ShownSetting } from '../lessons/tallies.ts';
 import type { AnsweredPoll, PlayedRun } from './recordedRuns.ts';
+import type { ShiftResults } from './shiftResults.ts';
 
 /** The summary of a workshop, saved as a self-contained HTML page with links that replay each run. */
 export type SessionSummary = {
@@ -19,6 +20,7 @@ export type SessionSummary = {
   readonly games?: readonly (Pick<ShownGame, 'title' | 'policies'> & {
     readonly rounds: readonly { readonly label: string; readonly scores: readonly number[] }[];
   })[];
+  readonly shifts?: readonly ShiftResults[];
   /** For each setting of a goal, how many people in a live room tried each value. */
   readonly tries?: readonly (Pick<ShownSetting, 'goal' | 'label'> & {
     readonly values: readonly { readonly text: string; readonly count: number }[];
@@ -58,6 +60,7 @@ export function renderSessionSummary(
     programs,
     rules,
     games = [],
+    shifts = [],
     tries = [],
   }: SessionSummary,
   live?: LiveHost,
@@ -119,6 +122,21 @@ export function renderSessionSummary(
         ),
         '<p>The policies, on the same jobs:</p>',
         list(policies.map(({ label, seconds }) => `${escapeHtml(label)}: ${seconds} s`)),
+      ]),
+    ),
+    ...section(
+      'On call',
+      shifts.flatMap(({ scores, incidents }) => [
+        `<p>${scores.length} finished${scores.length > 0 ? `, with ${scores.join(', ')} points` : ''}.</p>`,
+        ...incidents.flatMap(({ title: name, playerCount, options, isHardest }) => [
+          `<p>${escapeHtml(name)}${isHardest ? ' (the hardest)' : ''}. ${playerCount} played, and tried this first:</p>`,
+          list(
+            options.map(
+              ({ phrase, verdict, percent }) =>
+                `${escapeHtml(phrase)}: ${percent}%.${verdict === 'fixes' ? ' <strong>This works.</strong>' : ''}`,
+            ),
+          ),
+        ]),
       ]),
     ),
     ...section('Goals and choices', polls.flatMap(formatPoll)),

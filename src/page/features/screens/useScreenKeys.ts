@@ -10,6 +10,8 @@ const PRESS_KEYS = [' ', 'Enter'];
 /** These belong to a text that has the focus and doesn't fit. */
 const SCROLL_KEYS = ['ArrowDown', 'ArrowUp', ' '];
 
+const OVERLAYS = 'dialog:not([data-has-screens]), [role="menu"]';
+
 type Action = (() => void) | undefined;
 
 export type ScreenKeys = {
@@ -34,7 +36,7 @@ export function useScreenKeys({ next, back, findOtherAction, isInDialog = false 
   }
   const onKeyDown = useEffectEvent((event: KeyboardEvent) => {
     const { target } = event;
-    const isInOverlay = !isInDialog && target instanceof Element && target.closest('dialog, [role="menu"]') !== null;
+    const isInOverlay = !isInDialog && target instanceof Element && target.closest(OVERLAYS) !== null;
     const isModified = event.ctrlKey || event.metaKey || event.altKey;
     // A slider takes only the keys that move it.
     const isOnSlider = target instanceof HTMLInputElement && target.type === 'range';

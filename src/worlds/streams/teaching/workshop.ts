@@ -1,4 +1,5 @@
 import { createPlaygroundStep } from '#engine/curriculum/playgroundStep.ts';
+import { withShift } from '#engine/curriculum/shiftStep.ts';
 import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
 import type { StreamsPresetId } from '../library/index.ts';
 import { playgrounds } from '../picture/playground.ts';
@@ -12,10 +13,11 @@ import { reflect } from './steps/reflect.ts';
 import { test } from './steps/test.ts';
 import { verdicts } from './verdicts.ts';
 
+const shift = { 'stream-1': 1, 'stream-5': 1, 'stream-2': 1 };
 const playground = createPlaygroundStep(playgrounds[0]!.preset);
 
 export const workshop: WorkshopContent<StreamsPresetId> = {
-  stages: { context, observe, discuss, implement, test, reflect: [...reflect, playground] },
+  stages: { context, observe, discuss, implement, test, reflect: [...withShift(reflect, shift), playground] },
   verdicts,
   challenge,
   names: { beside: 'Elsewhere', pairs: names },

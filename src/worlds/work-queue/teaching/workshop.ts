@@ -1,4 +1,5 @@
 import { createShortPlaygroundStep } from '#engine/curriculum/playgroundStep.ts';
+import { withShift } from '#engine/curriculum/shiftStep.ts';
 import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
 import type { WorkQueuePresetId } from '../library/index.ts';
 import { playgrounds } from '../picture/playground.ts';
@@ -11,10 +12,11 @@ import { reflect } from './steps/reflect.ts';
 import { test } from './steps/test.ts';
 import { verdicts } from './verdicts.ts';
 
+const shift = { 'queue-1': 1, 'queue-4': 1, 'queue-2': 1 };
 const playground = createShortPlaygroundStep(playgrounds[0]!.preset);
 
 export const workshop: WorkshopContent<WorkQueuePresetId> = {
-  stages: { context, observe, discuss, implement, test, reflect: [...reflect, playground] },
+  stages: { context, observe, discuss, implement, test, reflect: [...withShift(reflect, shift), playground] },
   verdicts,
   challenge,
   shortPlans: {

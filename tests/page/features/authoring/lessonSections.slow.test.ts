@@ -40,16 +40,16 @@ describe.each(lessons)('the sections of $title', (lesson) => {
       if (steps.length > 1) expect(steps.filter(({ sections }) => !sections?.includes(id))).toEqual([]);
   });
 
-  it('in the picker cover every step but the playground and the program, and those of the main path fit into one lesson', async () => {
+  it('in the picker cover every step but the playground, the shift and the program, and those of the main path fit into one lesson', async () => {
     const workshop = await getLessonSteps(lesson).load();
     const offered = reusableSections.find((one) => one.lesson === lesson.id)!.sections;
     const toReference = ({ id }: { readonly id: string }) => `${lesson.id}/${id}`;
     const mainPath = offered.filter(({ isOptional }) => !isOptional).map(toReference);
     expect(checkLesson(toLesson(mainPath))).toMatchObject({ ok: true });
     const withoutCard = (ids: readonly string[]) => ids.map((id) => id.replace(/^\d+-/, ''));
-    // A custom lesson has no playground and no program.
+    // A custom lesson has no playground, no shift and no program.
     const isImportable = (id: string) =>
-      !['sandbox', 'your-worker', 'your-balancer'].includes(id) &&
+      !['sandbox', 'shift', 'your-worker', 'your-balancer'].includes(id) &&
       getLessonPath(workshop).all.get(id)?.step.kind !== 'program';
     const mainIds = getLessonPath(workshop).main.map(({ step }) => step.id);
     expect(withoutCard(await loadIds(...mainPath))).toEqual(expect.arrayContaining(mainIds.filter(isImportable)));

@@ -3,7 +3,7 @@ import { createPortal } from 'react-dom';
 import type { Phase, RunStep } from '#engine/curriculum/step.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { hasBegun } from '../../../state/runProgress.ts';
-import { RoomScores } from '../../game/RoomScores.tsx';
+import { FinishedCount, RoomScores } from '../../game/RoomScores.tsx';
 import { useRoomGame } from '../../game/useRoomGame.ts';
 import { type PanelAction, usePanelControls } from '../../lessons/panelStore.ts';
 import { useRoom } from '../../lessons/roomStore.ts';
@@ -43,8 +43,7 @@ function RoomGame({
 }: GameStepProps & { readonly tallies: RoomTallies }) {
   const { resumeGame } = useNavigationContext();
   const { stage } = usePreviewSlots();
-  const game = useRoomGame(scenario, step.title, tallies);
-  const { finishedCount } = game;
+  const { rounds, policies, finishedCount } = useRoomGame(scenario, step.title, tallies);
   const verdict = useVerdicts(scenario.world, true)?.verdicts[step.preset];
   const [chosenPhase, setPhase] = useState<Phase>('read');
   // The first score replaces the preview.
@@ -61,7 +60,8 @@ function RoomGame({
   usePanelControls({ layout: 'text', primary: getPrimary(), back: phase === 'verdict' ? moves.restart : moves.back });
 
   const shownVerdict = phase === 'verdict' ? verdict : undefined;
-  const total = Math.max(finishedCount, tallies.totalCount);
+  const references = policies.map(({ label, seconds }) => ({ label, score: seconds }));
+  const board = <RoomScores title="Total wait, on the same jobs" unit="s" rounds={rounds} references={references} />;
   return (
     <>
       {shownVerdict ? (
@@ -71,10 +71,7 @@ function RoomGame({
       )}
       <div className={styles.prose}>
         <StepText step={step} scenario={scenario} text={shownVerdict ? (step.after ?? shownVerdict.say) : step.say} />
-        <p role="status">
-          On your phone: <strong>{`${finishedCount} of ${total}`}</strong> {finishedCount === 1 ? 'has' : 'have'}{' '}
-          finished
-        </p>
+        <FinishedCount count={finishedCount} total={tallies.totalCount} />
       </div>
       <div className={styles.links}>
         <PanelLink onPress={resumeGame} isAlwaysShown={phase === 'run'}>
@@ -82,7 +79,7 @@ function RoomGame({
         </PanelLink>
         {shownVerdict && <DetourLinks placed={placed} moves={moves} />}
       </div>
-      {phase !== 'read' && stage && createPortal(<RoomScores {...game} />, stage)}
+      {phase !== 'read' && stage && createPortal(board, stage)}
     </>
   );
 }

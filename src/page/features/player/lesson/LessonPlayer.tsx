@@ -12,7 +12,7 @@ import type { OpenLesson } from '../../../state/lessonQuery.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { setShownPlace } from '../../../state/positionStore.ts';
 import { hasBegun } from '../../../state/runProgress.ts';
-import { useIsPhone } from '../../../ui/index.ts';
+import { lazyComponent, useIsPhone } from '../../../ui/index.ts';
 import { findBuiltProgram } from '../../lessons/builtProgram.ts';
 import { type LessonHost, LessonHostContext } from '../../lessons/lessonContext.ts';
 import type { PanelAction } from '../../lessons/panelStore.ts';
@@ -35,6 +35,7 @@ import { PlaygroundStep } from './PlaygroundStep.tsx';
 import { ProgramInterlude } from './ProgramInterlude.tsx';
 import { ProgramStepHost } from './ProgramStepHost.tsx';
 import { ReplacedStep } from './ReplacedStep.tsx';
+import type { ShiftStepProps } from './ShiftStep.tsx';
 import { StepMenu } from './StepMenu.tsx';
 import { StepPreview } from './StepPreview.tsx';
 import { StillStep } from './StillStep.tsx';
@@ -42,6 +43,8 @@ import { getFirstRun, withStepSide } from './stepOpening.ts';
 import { TakeHomeButton, TakeHomeReminder } from './TakeWorkHome.tsx';
 import { forgetOtherGoal } from './useGoalProgress.ts';
 import { useStepMoves } from './useStepMoves.tsx';
+
+const ShiftStep = lazyComponent<ShiftStepProps>('the shift', () => import('./ShiftStep.tsx'), { preload: false });
 
 type LessonPlayerProps = {
   readonly lesson: Lesson;
@@ -127,6 +130,7 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
     if (interlude === 'program') return <ProgramInterlude step={step} />;
     if (interlude) return <InterludeRun interlude={interlude} onLeave={moves.restart.onPress} onPhase={onPhase} />;
     if (step.kind === 'program') return <ProgramStepHost key={step.id} {...shared} step={step} path={path} />;
+    if (step.kind === 'read' && step.deals) return <ShiftStep {...shared} step={step} deals={step.deals} />;
     if (!isPlayed(step))
       return (
         <StillStep

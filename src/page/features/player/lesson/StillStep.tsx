@@ -124,11 +124,13 @@ function StillStepContent({ step, placed, scenario, moves, onPhase, content, les
   const field = step.kind === 'ask' ? step.field : undefined;
   // Above *Send* and the following bar, there's no room for both a text field and the picture, which the projector shows.
   const fillsPhone = needsScreen(step) || (isFollowing && field !== undefined);
+  const activity = isFollowing ? undefined : placed.links.find(({ isButton }) => isButton);
+  const offer = activity && { label: activity.label, onPress: () => moves.goTo(activity.step) };
   usePanelControls({
     layout: showsRun ? 'run' : step.hidesRun ? 'page' : fillsPhone ? 'full' : 'text',
     hasNoVerdict: true,
     primary: getPrimary(),
-    skip: canSkipTask ? { label: 'Next', leadsOn: true, onPress: moves.next.onPress } : undefined,
+    skip: canSkipTask ? { label: 'Next', leadsOn: true, onPress: moves.next.onPress } : isProjected ? offer : undefined,
     back: isFollowing || showsRun ? undefined : back,
   });
 
@@ -178,6 +180,11 @@ function StillStepContent({ step, placed, scenario, moves, onPhase, content, les
           {offeredTask && !isTaskPrimary && !offeredTask.isDone && (
             <Button className={styles.task} disabled={offeredTask.isDisabled} onClick={offeredTask.onPress}>
               {offeredTask.label}
+            </Button>
+          )}
+          {offer && !isProjected && (
+            <Button className={styles.task} onClick={offer.onPress}>
+              {offer.label}
             </Button>
           )}
           {step.id === PLAYGROUND_STEP_ID && <ProjectorDares />}

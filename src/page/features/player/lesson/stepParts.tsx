@@ -43,7 +43,7 @@ export function DetourLinks({ placed, moves, isInVerdict }: DetourLinksProps) {
   const { isFollowing } = useFollowing();
   if (isFollowing) return null;
   return placed.links
-    .filter((link) => link.isInVerdict === isInVerdict)
+    .filter((link) => link.isInVerdict === isInVerdict && !link.isButton)
     .map(({ label, step }) => (
       <PanelLink key={step} onPress={() => moves.goTo(step)} isAlwaysShown={isInVerdict}>
         {label}

@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest';
+import { getShiftResults } from '#page/features/room/shiftResults.ts';
+import { applyChange, EMPTY_SUBMISSION } from '#runs/live-protocol/submissions.ts';
+import type { Tries } from '#runs/on-call/shift.ts';
+
+const DEALS = ['stream-1', 'stream-4'].map((incidentId) => ({ incidentId, seed: 1 }));
+
+/** One participant, who has sent these tries one after the other. */
+const submit = (...sent: Tries[]) =>
+  sent.map((tries) => ({ shifts: { '2_stream-1.1_stream-4.1': tries } })).reduce(applyChange, EMPTY_SUBMISSION);
+const PERFECT = [['aside'], ['session']];
+
+test('finished shifts are ranked, and everyone’s first tries are counted', () => {
+  const { scores, incidents } = getShiftResults(DEALS, [
+    submit([['aside'], ['fewer', 'nothing', 'session']]),
+    submit(PERFECT),
+    submit([['aside'], []]),
+    submit([['spread']]),
+    EMPTY_SUBMISSION,
+  ]);
+  expect(scores).toEqual([200, 140]);
+  expect(incidents).toMatchObject([
+    { playerCount: 4, isHardest: false },
+    { playerCount: 2, isHardest: true },
+  ]);
+  const percents = Object.fromEntries(incidents[0]!.options.map(({ id, percent }) => [id, percent]));
+  expect(percents).toEqual({ aside: 75, spread: 25, consumers: 0, fewer: 0 });
+});
+
+test('neither a second play nor a late message replaces the first play', () => {
+  const first = [['spread', 'aside'], ['session']];
+  expect(getShiftResults(DEALS, [submit([['spread']], first, [['spread']], PERFECT)]).scores).toEqual([160]);
+});
+
+test.each<[string, Tries]>([
+  ['an unknown option', [['guess', 'aside'], ['session']]],
+  ['a try after the fix', [['aside', 'spread'], ['session']]],
+  ['too many incidents', [...PERFECT, ['aside']]],
+])('tries with %s are ignored', (_, tries) => {
+  expect(getShiftResults(DEALS, [submit(tries)])).toEqual(getShiftResults(DEALS, []));
+});
+
+test.each([[[]], [[submit([['aside']])]], [[submit(PERFECT)]]])(
+  'without a wrong try, none is the hardest (%#)',
+  (all) => {
+    expect(getShiftResults(DEALS, all).incidents.map(({ isHardest }) => isHardest)).toEqual([false, false]);
+  },
+);

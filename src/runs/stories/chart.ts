@@ -70,7 +70,7 @@ export function drawChart(
     ({ label, figure }) => `${capitalize(label)}: ${figure}${isLevel(outcome) ? ' at the peak' : ''}.`,
   );
   const description = [`${title}, up to ${formatMoment(times.at(-1)!)}.`, ...events, ...figures].join(' ');
-  return { title, times, lines, marks, description };
+  return { title: isLevel(outcome) ? `${title} (peak on the right)` : title, times, lines, marks, description };
 }
 
 const hasSameUnit = (a: Outcome, b: Outcome): boolean =>

@@ -23,8 +23,9 @@ export function describeHarm(outcome: Outcome, amount: number): string {
 export function tellHarm({ run }: Pick<Replays, 'run'>, outcome: Outcome, amount: number, isSmall = false): string {
   const words = findHarmWords(run, outcome);
   if (words === undefined) return `the run had ${describeHarm(outcome, amount)}`;
-  const { event, none, noun = 'job' } = words;
+  const { event, none, one, noun = 'job' } = words;
   if (amount === 0 && none) return none;
+  if (amount === 1 && one) return one;
   const figure = outcome.unit ? formatOutcome(outcome, amount) : formatCounted(amount, noun);
   const isBacklog = isLevel(outcome) && outcome.unit === undefined;
   const [usual, small] = isBacklog ? ['up to ', 'at most '] : ['', 'only '];

@@ -10,6 +10,8 @@ type HarmWords = {
   readonly event: string;
   /** Its absence, if `event` doesn't work with "no jobs". */
   readonly none?: string;
+  /** A single case, if `event` counts repeats. */
+  readonly one?: string;
   /** What `{}` counts, if not jobs. */
   readonly noun?: string;
   /** A harm whose cases end up on this meter too. */
@@ -28,11 +30,15 @@ type WorldWords = {
 };
 
 const LOST = { title: 'Lost jobs', event: '{} {were} lost' };
-const DONE_TWICE = {
-  title: 'Jobs that took effect twice',
-  event: '{} {were} done twice',
-  none: 'no job took effect twice',
-};
+/** The meters count every repeat, and one job may have several. */
+const repeats = (noun: string, verb: string): HarmWords => ({
+  title: 'Duplicates',
+  event: `${noun}s were ${verb} {}`,
+  one: `a ${noun} was ${verb} twice`,
+  none: `no ${noun} took effect twice`,
+  noun: 'extra time',
+});
+const DONE_TWICE = repeats('job', 'done');
 const GIVEN_UP = { title: 'Jobs given up', event: 'workers gave up on {}', none: 'no job was given up' };
 const BACKLOG = { title: 'Unfinished jobs', event: '{} {were} unfinished', none: 'no work piled up' };
 const WAIT = { title: 'Longest wait', event: 'the longest wait reached {}', none: 'waits stayed short' };
@@ -171,12 +177,7 @@ const WORDS: ByWorld<WorldWords> = {
       lag: { ...BACKLOG, title: 'Unfinished records', noun: 'record', harmIds: ['lag', 'longestWaitMs'] },
       deadLetters: { title: 'Records set aside', event: '{} {were} set aside', noun: 'record' },
       lost: { ...LOST, title: 'Lost records', noun: 'record' },
-      duplicates: {
-        title: 'Records that took effect twice',
-        event: '{} {were} processed twice',
-        none: 'no record took effect twice',
-        noun: 'record',
-      },
+      duplicates: repeats('record', 'processed'),
     },
     setups: {
       'sandbox-stream': {
@@ -200,7 +201,7 @@ const WORDS: ByWorld<WorldWords> = {
       },
       stuckLikes: { ...WAIT, harmIds: ['stuckLikes', 'lockWaitMs'] },
       lostUpdates: { ...LOST, title: 'Lost likes', noun: 'like' },
-      duplicateLikes: { title: 'Likes counted twice', event: '{} {were} counted twice', noun: 'like' },
+      duplicateLikes: { ...repeats('like', 'counted'), title: 'Extra likes' },
       missingRows: {
         title: 'Jobs without their upload',
         event: '{} found no upload in the database',

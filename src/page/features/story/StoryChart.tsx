@@ -115,7 +115,7 @@ function Gaps({ chart: { lines }, toX }: PlotProps) {
           <b className={styles.figure} data-tone={gaps!.length > 0 ? 'bad' : 'good'}>
             {keepNumbersAttached(figure)}
           </b>
-          {lines.length > 1 && <span className={styles.label}>{label}</span>}
+          {lines.length > 1 && <span>{label}</span>}
         </div>
       ))}
     </div>

@@ -2,7 +2,7 @@ import type { Command, ParamOverrides, WorldTypes } from '../simulation/kernel/t
 import type { PlaygroundId } from '../simulation/scenarios/playgroundPreset.ts';
 
 /*
- * The deck of *On call*. Challenge links name an incident, a seed and remedies by their ids, so those never change.
+ * The deck of *On call*. Challenge links name an incident, its seed and its options, so those never change.
  * Times are seconds of viewing, as in the playground.
  */
 
@@ -54,6 +54,8 @@ export type Incident<W extends WorldTypes = WorldTypes, RemedyId extends string 
   };
   /** How long a try lasts, if not 24 s. It's shown in at most 12 s. */
   readonly trySeconds?: number;
+  /** The debrief ends with this. */
+  readonly afterword?: string;
   readonly seeds: readonly number[];
   /** Three or four, by remedy. The sentence says why it worked, only helped or failed in this run. */
   readonly options: { readonly [Id in RemedyId | 'nothing']?: readonly [verdict: OptionVerdict, sentence: string] };
@@ -63,5 +65,8 @@ export type Deck<W extends WorldTypes = WorldTypes, RemedyId extends string = st
   readonly remedies: { readonly [Id in RemedyId]: Remedy<W> };
   readonly incidents: readonly Incident<W, RemedyId>[];
 };
+
+export const BE_IDEMPOTENT =
+  'No setting prevents every duplicate, so also make the work safe to repeat (“idempotent”).';
 
 export const CHANGE_NOTHING: Remedy = { set: {}, phrase: 'Change nothing' };

@@ -33,8 +33,8 @@ export type PlayedOption = {
   readonly scenario: Scenario;
   readonly harm: Counter;
   readonly cost: Counter | undefined;
-  /** When the counter turns green. */
-  readonly stopMicros: Micros | undefined;
+  /** When the harm ends, if it does, and whether it would have ended without this change too. */
+  readonly stop: { readonly atMicros: Micros; readonly isNeedless: boolean } | undefined;
   /** For the debrief: its chart, its usual name and its cost in a real system. */
   readonly chart: Chart;
   readonly term: string | undefined;
@@ -53,6 +53,7 @@ export type PlayedIncident = {
   readonly options: { readonly [id: string]: PlayedOption };
   /** The story's *Why*. */
   readonly why: string | undefined;
+  readonly afterword: string | undefined;
   readonly failure: NamedFailure | undefined;
 };
 
@@ -76,6 +77,7 @@ export function playIncident({ incidentId, seed }: Deal): PlayedIncident {
   function toOption({ id, remedy, run: own, series, stopIndex, cost }: Try): PlayedOption {
     const [verdict, sentence] = incident.options[id]!;
     const isChange = own !== run;
+    const isNeedless = verdict !== 'fixes' && unattended.stopIndex !== undefined;
     const lines: Series[] = [
       { kind: 'actual', label: isChange ? 'with your change' : 'this run', ...toFigures(series) },
     ];
@@ -92,7 +94,7 @@ export function playIncident({ incidentId, seed }: Deal): PlayedIncident {
       scenario: own.scenario,
       harm: count(outcome, own),
       cost: cost && count(cost.outcome, own),
-      stopMicros: verdict === 'fixes' ? times[stopIndex!] : undefined,
+      stop: stopIndex === undefined ? undefined : { atMicros: times[stopIndex]!, isNeedless },
       chart: drawChart(source, outcome, lines, marks, costFigures),
       term: text?.term,
       price: text && uncapitalize(getFirstSentence(text.price).replaceAll('`', '')),
@@ -109,6 +111,7 @@ export function playIncident({ incidentId, seed }: Deal): PlayedIncident {
     harm: count(outcome, run),
     options: Object.fromEntries(tries.map((each) => [each.id, toOption(each)])),
     why: match?.explanation,
+    afterword: incident.afterword,
     failure: match && describeFailure(match, run),
   };
 }

@@ -5,7 +5,7 @@ import { type IncidentListing, incidentIndex } from '#worlds/registry/incidentIn
 
 /* Dealing and scoring. It loads no world, so the page can import it. */
 
-export const SHIFT_LENGTH = 5;
+const SHIFT_LENGTH = 5;
 export const MAX_POINTS = 100;
 const MIN_POINTS = 20;
 const PENALTIES = { fixes: 0, helps: 20, fails: 40 };

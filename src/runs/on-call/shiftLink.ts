@@ -1,13 +1,15 @@
 import type { Checked } from '#engine/simulation/scenarios/types.ts';
 import { accept, describeValue, refuse } from '#engine/simulation/scenarios/validation.ts';
-import { areValidTries, type Deal, findListing, isSolved, type Tries } from './shift.ts';
+import { areValidTries, type Deal, findListing, getListing, isSolved, type Tries } from './shift.ts';
 
 /*
- * `#/on-call?beat=shed.health_least&shift=2_dead-worker.3_slow-worker.1`. `shift` has the number of incidents, and then
- * each with its seed. `beat` has a challenger's tries, and `repeat` says that they knew an incident. Both come first, so that a link that is cut short lacks an incident.
+ * `#/on-call?beat=ca_b&shift=2_queue-1.3_raft-2.1`. `shift` has the number of incidents, and then each with its seed.
+ * `beat` has a challenger's tries, and `repeat` says that they knew an incident. Both come first, so that a link that
+ * is cut short lacks an incident.
  */
 
 const MAX_INCIDENTS = 10;
+const LETTERS = 'abcd';
 
 /** A shift, and the tries of whoever sent it as a challenge. */
 export type LinkedShift = {
@@ -20,8 +22,20 @@ export type LinkedShift = {
 export const formatShift = (deals: readonly Deal[]): string =>
   [deals.length, ...deals.map(({ incidentId, seed }) => `${incidentId}.${seed}`)].join('_');
 
+/** A try is a letter for its option's place in this list, because an id would give the answer away. */
+const listOptionIds = (deal: Deal): readonly string[] =>
+  getListing(deal)
+    .options.map(({ id }) => id)
+    .toSorted();
+
+const formatTries = (deal: Deal, tries: readonly string[]): string =>
+  tries.map((id) => LETTERS[listOptionIds(deal).indexOf(id)]).join('');
+
+const parseTries = (deal: Deal, letters: string): readonly string[] =>
+  Array.from(letters, (letter) => listOptionIds(deal)[LETTERS.indexOf(letter)] ?? '');
+
 export function writeShiftLink({ deals, rival, isRivalsRepeat }: LinkedShift): string {
-  const beat = rival && `beat=${rival.map((tries) => tries.join('.')).join('_')}&`;
+  const beat = rival && `beat=${rival.map((tries, index) => formatTries(deals[index]!, tries)).join('_')}&`;
   return `#/on-call?${isRivalsRepeat ? 'repeat=1&' : ''}${beat ?? ''}shift=${formatShift(deals)}`;
 }
 
@@ -33,18 +47,19 @@ export function readShiftLink(query: URLSearchParams): Checked<LinkedShift> | un
   const deals = readDeals(shift);
   if (!deals.ok) return deals;
   if (beat === null) return accept({ deals: deals.value });
-  const rival = beat.split('_').map((tries) => tries.split('.'));
+  const parts = beat.split('_');
   const count = deals.value.length;
-  if (rival.length !== count)
-    return refuse('beat', `beat has the tries of ${rival.length} incidents: expected ${count}`);
+  if (parts.length !== count)
+    return refuse('beat', `beat has the tries of ${parts.length} incidents: expected ${count}`);
+  const rival = deals.value.map((deal, index) => parseTries(deal, parts[index]!));
   const wrong = deals.value.findIndex(
     (deal, index) => !areValidTries(deal, rival[index]!) || !isSolved(deal, rival[index]),
   );
   if (wrong < 0) return accept({ deals: deals.value, rival, isRivalsRepeat: query.has('repeat') });
-  const tries = describeValue(rival[wrong]!.join('.'));
+  const tries = describeValue(parts[wrong]);
   return refuse(
     'beat',
-    `beat has ${tries} for incident ${wrong + 1}: expected its options, ending with one that works`,
+    `beat has ${tries} for incident ${wrong + 1}: expected its options’ letters, ending with one that works`,
   );
 }
 

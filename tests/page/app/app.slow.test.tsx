@@ -44,11 +44,15 @@ describe('the front page', () => {
   const getNextStep = (system: string) => getSteps(system).find((link) => link.hasAttribute('aria-current'));
   const getWorkshopHref = (system: string) => getSteps(system)[2]!.getAttribute('href');
 
-  it('starts the Raft tour first and the playground second, and has no broken internal links', async () => {
+  it('offers the Raft tour, the game and the playground first, and has no broken internal links', async () => {
     render(<App />);
     await screen.findByRole('list', { name: 'Raft' });
-    const [first, second] = within(screen.getByRole('main')).getAllByRole('link');
-    expect([first, second].map((link) => link!.getAttribute('href'))).toEqual(['#/tour/raft', '#/play?s=sandbox-raft']);
+    const links = within(screen.getByRole('main')).getAllByRole('link').slice(0, 3);
+    expect(links.map((link) => link.getAttribute('href'))).toEqual([
+      '#/tour/raft',
+      '#/on-call',
+      '#/play?s=sandbox-raft',
+    ]);
     for (const link of screen.getAllByRole('link')) {
       const href = link.getAttribute('href') ?? '';
       if (href.startsWith('#')) expect(parseRoute(href).page, href).not.toBe('unknown');

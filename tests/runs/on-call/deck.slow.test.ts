@@ -34,3 +34,10 @@ describe.each(incidents)('%s', (incidentId, incident, deck) => {
     expect(new Set(failures).size).toBe(1);
   });
 });
+
+it.each([
+  ['an ordinary failover ends without any change', 'leader-2', 'release', true],
+  ['a costly change ends a harm that would have gone on', 'database-5', 'confirm', false],
+])('%s', (_, incidentId, optionId, isNeedless) => {
+  expect(playIncident({ incidentId, seed: 1 }).options[optionId]!.stop).toMatchObject({ isNeedless });
+});

@@ -97,6 +97,10 @@ describe('a challenge link', () => {
     expect(read(link)).toEqual({ ok: true, value: { deals, rival, isRivalsRepeat: true } });
   });
 
+  it('doesn’t spell out the answers', () => {
+    for (const id of rival.flat()) expect(link).not.toContain(id);
+  });
+
   it('never opens another shift when it’s cut short', () => {
     for (let length = link.indexOf('beat=') + 5; length < link.length; length++) {
       const cut = read(link.slice(0, length))!;
@@ -109,10 +113,11 @@ describe('a challenge link', () => {
   it.each<[string, string, string]>([
     ['an unknown incident', 'shift=1_mars-1.1', 'shift'],
     ['an unknown seed', `shift=1_${deals[0]!.incidentId}.999999`, 'shift'],
+    ['an unknown option', 'beat=x&shift=1_queue-1.1', 'beat'],
     ['too many incidents', 'shift=11', 'shift'],
     [
       'tries that don’t end with a fix',
-      `beat=${listIds(deals[0]!, 'fails')[0]}&shift=1_${deals[0]!.incidentId}.${deals[0]!.seed}`,
+      writeShiftLink({ deals: deals.slice(0, 1), rival: [listIds(deals[0]!, 'fails').slice(0, 1)] }).split('?')[1]!,
       'beat',
     ],
   ])('refuses %s', (_, keys, where) => {

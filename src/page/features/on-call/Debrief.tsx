@@ -7,6 +7,7 @@ import { createLink } from '../../state/links.ts';
 import { Button } from '../../ui/index.ts';
 import { Explanations } from '../story/Explanations.tsx';
 import { StoryChart } from '../story/StoryChart.tsx';
+import { Mark } from './Incident.tsx';
 import styles from './OnCall.module.css';
 import { Sheet } from './Sheet.tsx';
 
@@ -22,7 +23,7 @@ type Props = {
 /** The story's chart and its *Why*, with the fix's usual name, its cost, and any other option that works. */
 export function Debrief({ deal, played, optionId, nextLabel, onNext }: Props) {
   const { title, options } = getListing(deal);
-  const { scenario, alertMicros, why, failure } = played;
+  const { scenario, alertMicros, why, afterword, failure } = played;
   const { chart, price, sentence } = played.options[optionId]!;
   const name = (id: string, phrase: string) =>
     `${phrase}${played.options[id]!.term ? ` (“${played.options[id]!.term}”)` : ''}`;
@@ -33,6 +34,7 @@ export function Debrief({ deal, played, optionId, nextLabel, onNext }: Props) {
     `${name(optionId, options.find(({ id }) => id === optionId)!.phrase)}.`,
     price ? `The cost: ${price}` : sentence,
     others.length > 0 && `You could also ${formatList(others, 'or')}.`,
+    afterword,
   ];
   const link = createLink(scenario, { viewMs: microsToMs(alertMicros) });
   return (
@@ -47,6 +49,16 @@ export function Debrief({ deal, played, optionId, nextLabel, onNext }: Props) {
     >
       <StoryChart chart={chart} />
       <Explanations why={why} help={help.filter(Boolean).join(' ')} earlier={title} />
+      <details className={styles.others}>
+        <summary>What the other options do</summary>
+        {options
+          .filter(({ id }) => id !== optionId)
+          .map(({ id, phrase, verdict }) => (
+            <p key={id}>
+              <Mark verdict={verdict} /> <b>{`${phrase}.`}</b> {played.options[id]!.sentence}
+            </p>
+          ))}
+      </details>
       <p className={styles.links}>
         {link && <a href={link}>Open it in the playground</a>}{' '}
         {failure?.pageId && <a href={getPageAddress(failure.pageId)}>{`Troubleshoot: ${failure.name}`}</a>}

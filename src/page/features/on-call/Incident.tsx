@@ -96,7 +96,7 @@ export function Alert({ deal, played, tries, onChoose }: Props & { onChoose(opti
   return (
     <Layout
       tone={hasFired ? 'alarm' : 'calm'}
-      title={hasFired ? getListing(deal).alert : 'All is quiet'}
+      title={hasFired ? getListing(deal).alert : 'No alert yet'}
       subtitle={system}
       counters={hasFired && <Figure counter={harm} index={index} />}
       picture={
@@ -120,12 +120,7 @@ export function Alert({ deal, played, tries, onChoose }: Props & { onChoose(opti
                 aria-keyshortcuts={String(position + 1)}
                 onClick={() => onChoose(id)}
               >
-                {tries.includes(id) && (
-                  <b role="img" aria-label={VERDICTS[verdict].title} data-verdict={verdict}>
-                    {VERDICTS[verdict].mark}
-                  </b>
-                )}{' '}
-                {keepNumbersAttached(phrase)}
+                {tries.includes(id) && <Mark verdict={verdict} />} {keepNumbersAttached(phrase)}
               </button>
             ))}
           </fieldset>
@@ -163,14 +158,13 @@ export function Try({ deal, played, tries, onContinue }: Props & { onContinue():
     times.at(-1)!,
     MAX_TRY_MS,
   );
-  const hasStopped = option.stopMicros !== undefined && times[index]! >= option.stopMicros;
+  const hasStopped = option.stop !== undefined && times[index]! >= option.stop.atMicros;
   const isChange = optionId !== 'nothing';
   const { phrase } = getListing(deal).options.find(({ id }) => id === optionId)!;
   useScreenKeys({ next: isOver ? onContinue : skip, back: undefined });
   return (
     <Layout
-      tone={hasStopped ? 'solved' : 'alarm'}
-      title={hasStopped ? 'It has stopped' : getListing(deal).alert}
+      {...(hasStopped ? describeStop(option) : { tone: 'alarm', title: getListing(deal).alert })}
       subtitle={`You chose: ${phrase}.`}
       counters={
         <>
@@ -194,19 +188,33 @@ export function Try({ deal, played, tries, onContinue }: Props & { onContinue():
   );
 }
 
+/** Only the option that works turns the banner green. */
+function describeStop({ verdict, stop, cost }: PlayedOption): Pick<LayoutProps, 'tone' | 'title'> {
+  if (verdict === 'fixes') return { tone: 'solved', title: 'It has stopped' };
+  if (stop!.isNeedless) return { tone: 'calm', title: 'It would have stopped anyway' };
+  return { tone: 'calm', title: cost ? 'It has stopped, but at a cost' : 'It has stopped, but late' };
+}
+
 function Verdict({ deal, tries, option }: Pick<Props, 'deal' | 'tries'> & { readonly option: PlayedOption }) {
-  const { verdict, sentence } = option;
+  const { verdict, sentence, stop } = option;
   const points = getPoints(deal, tries);
   const lost = getPoints(deal, tries.slice(0, -1)) - points;
   return (
     <p className={styles.verdict}>
       <b data-verdict={verdict}>
-        {VERDICTS[verdict].title} <span>{verdict === 'fixes' ? `+${points}` : lost > 0 && `−${lost}`}</span>
+        {stop?.isNeedless ? 'That wasn’t needed.' : VERDICTS[verdict].title}{' '}
+        <span>{verdict === 'fixes' ? `+${points}` : lost > 0 && `−${lost}`}</span>
       </b>{' '}
       {keepNumbersAttached(sentence)}
     </p>
   );
 }
+
+export const Mark = ({ verdict }: Pick<PlayedOption, 'verdict'>) => (
+  <b role="img" aria-label={VERDICTS[verdict].title} data-verdict={verdict}>
+    {VERDICTS[verdict].mark}
+  </b>
+);
 
 function Figure({
   counter,

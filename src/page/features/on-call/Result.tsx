@@ -1,11 +1,12 @@
 import type { ReactNode } from 'react';
 import { type Deal, getListing, getPoints, getScore, MAX_POINTS, type Tries } from '#runs/on-call/shift.ts';
 import { type LinkedShift, writeShiftLink } from '#runs/on-call/shiftLink.ts';
+import { incidentIndex } from '#worlds/registry/incidentIndex.prepared.ts';
 import { TOUR_OF_WORLD } from '#worlds/registry/tours.ts';
 import { getPermanentUrl } from '../../state/absoluteUrl.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import { to } from '../../state/route.ts';
-import type { ShiftProgress } from '../../state/shifts.ts';
+import { readExperience, type ShiftProgress } from '../../state/shifts.ts';
 import { useCopy } from '../../ui/CopyButton.tsx';
 import { Button } from '../../ui/index.ts';
 import { findGrade, SQUARES } from './grades.ts';
@@ -26,6 +27,8 @@ export function Result({ deals, rival, isRivalsRepeat, progress: { tries, isRepe
   const squares = deals.map((deal, index) => SQUARES[findGrade(deal, tries[index])!]).join('');
   const url = getPermanentUrl(writeShiftLink({ deals, rival: tries, isRivalsRepeat: isRepeat }), useLiveSession());
   const challenge = `On call ${squares} ${score}/${maxScore}${isRepeat ? ' (a repeat)' : ''}\n${url}`;
+  const { seen } = readExperience();
+  const seenCount = incidentIndex.filter(({ id }) => seen.includes(id)).length;
   const { status, copy } = useCopy();
   return (
     <Sheet
@@ -59,6 +62,7 @@ export function Result({ deals, rival, isRivalsRepeat, progress: { tries, isRepe
           />
         ))}
       </ol>
+      <p className={styles.note}>{`You’ve seen ${seenCount} of the ${incidentIndex.length} incidents.`}</p>
       {status && <pre className={styles.challenge}>{challenge}</pre>}
     </Sheet>
   );

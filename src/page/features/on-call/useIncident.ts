@@ -1,20 +1,12 @@
 import { useEffect, useState } from 'react';
 import type { PlayedIncident } from '#runs/on-call/playIncident.ts';
 import type { Deal } from '#runs/on-call/shift.ts';
-import { createWorkerClient, type WorkerConnection } from '../../ui/workerClient.ts';
+import { createWorkerClient } from '../../ui/workerClient.ts';
 import { startWorker } from '../../workers/startWorker.ts';
 
 type Response = { readonly id: number; readonly played: PlayedIncident };
-type Connection = WorkerConnection<Deal & { readonly id: number }, Response>;
 
-let connect = (): Connection => startWorker('incident');
-
-/** For tests, which supply a worker that runs on the main thread. */
-export function setIncidentWorkerFactory(factory: () => Connection): void {
-  connect = factory;
-}
-
-const client = createWorkerClient<Deal, Response>(() => connect());
+const client = createWorkerClient<Deal, Response>(() => startWorker('incident'));
 const incidents = new Map<string, Promise<PlayedIncident>>();
 
 /** Has the worker play an incident, once for each shift. */

@@ -85,6 +85,7 @@ export const deck: Deck<ReplicatedQueue, keyof typeof remedies> = {
       // Otherwise, the leader would step down only to disrupt its successors.
       start: { leaderStickiness: true },
       fault: blockMessagesTo('leader'),
+      afterword: 'Here, the old leader kept calling elections, but these servers ignore that while they hear a leader.',
       options: {
         longer: [
           'fails',

@@ -1,4 +1,4 @@
-import type { Deck } from '#engine/curriculum/incident.ts';
+import { BE_IDEMPOTENT, type Deck } from '#engine/curriculum/incident.ts';
 import type { SharedState } from '../model/types.ts';
 
 const remedies = {
@@ -13,9 +13,17 @@ const remedies = {
     phrase: 'Let a transaction stay idle for 10 s',
     set: { idleTimeoutMs: 10_000 },
   },
-  outbox: { fixId: 'outbox', set: { publishing: 'outbox' } },
-  primary: { fixId: 'consistent-read', set: { readFrom: 'primary' } },
-  confirm: { fixId: 'confirm-after-replica', set: { waitForReplica: true } },
+  outbox: {
+    fixId: 'outbox',
+    phrase: 'Save each job in its upload’s transaction, and send it later',
+    set: { publishing: 'outbox' },
+  },
+  primary: { fixId: 'consistent-read', phrase: 'Always read from the primary', set: { readFrom: 'primary' } },
+  confirm: {
+    fixId: 'confirm-after-replica',
+    phrase: 'Confirm a commit only once the replica has it',
+    set: { waitForReplica: true },
+  },
 } satisfies Deck<SharedState>['remedies'];
 
 const duplicates = {
@@ -23,6 +31,7 @@ const duplicates = {
   briefing: 'Apps take jobs from one table. A job’s “taken” mark expires after 3 s, and so does an idle transaction.',
   start: { claimTimeoutMs: 3_000, idleTimeoutMs: 3_000, arrivalRatePerSecond: 0.25 },
   alert: { text: 'Jobs are being done twice', outcomeId: 'duplicates', threshold: 1 },
+  afterword: BE_IDEMPOTENT,
   trySeconds: 48,
   seeds: [1, 2, 3],
 } as const;
@@ -142,7 +151,7 @@ export const deck: Deck<SharedState, keyof typeof remedies> = {
         primary: ['fixes', 'Each upload was committed before its job was sent, so the primary always had it.'],
         confirm: [
           'helps',
-          'The worker found every upload. But each commit now waited many seconds for the replica, so uploads piled up.',
+          'The worker found every upload. But each commit now waited for a replica that was 6 s behind, so uploads piled up.',
         ],
         nothing: [
           'fails',

@@ -1,4 +1,4 @@
-import type { Deck } from '#engine/curriculum/incident.ts';
+import { BE_IDEMPOTENT, type Deck } from '#engine/curriculum/incident.ts';
 import type { Streams } from '../model/types.ts';
 
 const remedies = {
@@ -12,7 +12,7 @@ const remedies = {
     phrase: 'Partition new records by photo instead of by customer',
     set: { key: 'photo' },
   },
-  consumers: { fixId: 'more-consumers', phrase: 'Run four consumers', set: { consumers: 4 } },
+  consumers: { fixId: 'more-consumers', set: { consumers: 4 } },
   fewer: { fixId: 'smaller-batch', set: { maxPollRecords: 2 } },
   session: {
     fixId: 'longer-session',
@@ -40,6 +40,7 @@ const duplicates = {
   briefing: 'A consumer fetches up to 14 records. It’s removed after 2 s without a heartbeat, or 7 s without a fetch.',
   start: { commit: 'after', consumers: 3, maxPollRecords: 14, maxPollIntervalMs: 7_000 },
   alert: { text: 'Records are being processed twice', outcomeId: 'duplicates', threshold: 1 },
+  afterword: BE_IDEMPOTENT,
   trySeconds: 60,
   seeds: [1, 2, 3],
 } as const;
@@ -87,7 +88,7 @@ export const deck: Deck<Streams, keyof typeof remedies> = {
         ],
         consumers: [
           'fails',
-          'A partition has only one reader. The fourth consumer got none, and Ada’s records still went to a single consumer.',
+          'A partition has only one reader. The extra consumer got none, and Ada’s records still went to a single consumer.',
         ],
         fewer: [
           'fails',
@@ -109,7 +110,7 @@ export const deck: Deck<Streams, keyof typeof remedies> = {
         ],
         consumers: [
           'fixes',
-          'Consumer 1 had been reading two partitions. Now each had its own consumer, which was enough, although the fourth sat idle.',
+          'Consumer 1 had been reading two partitions. Now each had its own consumer, which was enough. A fourth has no partition, and sits idle.',
         ],
         fewer: [
           'fails',

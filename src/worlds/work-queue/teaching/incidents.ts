@@ -1,4 +1,4 @@
-import type { Deck } from '#engine/curriculum/incident.ts';
+import { BE_IDEMPOTENT, type Deck } from '#engine/curriculum/incident.ts';
 import type { WorkQueue } from '../model/types.ts';
 
 const remedies = {
@@ -38,6 +38,7 @@ const duplicates = {
   start: { arrivalRatePerSecond: 0.5, submitTimeoutMs: 2_000 },
   briefing: 'The producer resends an upload after 2 s without a reply. The queue redelivers a job after 4 s.',
   alert: { text: 'Jobs are being done twice', outcomeId: 'duplicates', threshold: 1 },
+  afterword: BE_IDEMPOTENT,
   seeds: [1, 2, 3],
 } as const;
 

@@ -1,3 +1,4 @@
+import { formatCounted } from '#common/format/format.ts';
 import type { Checked } from '#engine/simulation/scenarios/types.ts';
 import { accept, describeValue, refuse } from '#engine/simulation/scenarios/validation.ts';
 import { areValidTries, type Deal, findListing, getListing, isSolved, type Tries } from './shift.ts';
@@ -50,7 +51,7 @@ export function readShiftLink(query: URLSearchParams): Checked<LinkedShift> | un
   const parts = beat.split('_');
   const count = deals.value.length;
   if (parts.length !== count)
-    return refuse('beat', `beat has the tries of ${parts.length} incidents: expected ${count}`);
+    return refuse('beat', `beat has the tries of ${formatCounted(parts.length, 'incident')}: expected ${count}`);
   const rival = deals.value.map((deal, index) => parseTries(deal, parts[index]!));
   const wrong = deals.value.findIndex(
     (deal, index) => !areValidTries(deal, rival[index]!) || !isSolved(deal, rival[index]),
@@ -67,7 +68,8 @@ function readDeals(shift: string): Checked<readonly Deal[]> {
   const [count = '', ...parts] = shift.split('_');
   if (!/^[1-9]\d*$/.test(count) || Number(count) > MAX_INCIDENTS)
     return refuse('shift', `shift begins with ${describeValue(count)}: expected a number from 1 to ${MAX_INCIDENTS}`);
-  if (parts.length !== Number(count)) return refuse('shift', `shift has ${parts.length} incidents: expected ${count}`);
+  if (parts.length !== Number(count))
+    return refuse('shift', `shift has ${formatCounted(parts.length, 'incident')}: expected ${count}`);
   const deals: Deal[] = [];
   for (const part of parts) {
     const [incidentId = '', ...seedParts] = part.split('.');

@@ -29,6 +29,7 @@ export type Try = {
   /** The alert's meter and the worst cost, each since the alert. */
   readonly harm: Difference;
   readonly cost: Difference | undefined;
+  readonly reducesOtherHarm: boolean;
 };
 
 export const readSeries = ({ samples }: IncidentRun, outcome: Outcome): readonly number[] =>
@@ -54,9 +55,11 @@ export function playTries({ remedies }: Deck, incident: Incident, seed: number) 
     const intent = { chosen: [aims], replaced: [], isConfounded: false };
     const differences = compare(outcomes, toPeriod(run), toPeriod(unattendedRun), intent);
     const harm = differences.find((difference) => difference.outcome === outcome)!;
-    const { cost } = selectEffect(differences.filter((other) => other !== harm && isHarm(other.outcome)));
+    const otherHarms = differences.filter((other) => other !== harm && isHarm(other.outcome));
+    const { cost } = selectEffect(otherHarms);
     const series = readSeries(run, outcome);
-    return { id, remedy, run, series, stopIndex: findStopIndex(outcome, series, run.alertIndex), harm, cost };
+    const stopIndex = findStopIndex(outcome, series, run.alertIndex);
+    return { id, remedy, run, series, stopIndex, harm, cost, reducesOtherHarm: otherHarms.some(helps) };
   }
   return { outcome, unattended: play('nothing'), tries: Object.keys(incident.options).map(play) };
 }
@@ -73,10 +76,14 @@ function findStopIndex(outcome: Outcome, series: readonly number[], alertIndex: 
  * The verdicts that a try's figures allow. Whether a cost spoils a fix is a judgement, which its sentence must give.
  * If the harm ends by itself, a change has to do better than that.
  */
-export function listFairVerdicts({ id, stopIndex, harm, cost }: Try, unattended: Try): readonly OptionVerdict[] {
+export function listFairVerdicts(played: Try, unattended: Try): readonly OptionVerdict[] {
+  const { id, stopIndex, harm, cost, reducesOtherHarm } = played;
   if (id === 'nothing') return [stopIndex === undefined ? 'fails' : 'fixes'];
   if (harm.verdict === 'moved') return ['helps', 'fails'];
-  if (!helps(harm)) return stopIndex !== undefined && unattended.stopIndex === undefined ? ['helps'] : ['fails'];
+  if (!helps(harm)) {
+    if (stopIndex !== undefined && unattended.stopIndex === undefined) return ['helps'];
+    return reducesOtherHarm ? ['helps', 'fails'] : ['fails'];
+  }
   if (stopIndex === undefined) return ['helps'];
   return cost ? ['fixes', 'helps', 'fails'] : ['fixes'];
 }

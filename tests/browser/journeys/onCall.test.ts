@@ -85,6 +85,27 @@ test('a clicker’s two keys choose an option, and a finger does too', async ({ 
   await screen(page, 'try').waitFor();
 });
 
+test('a double tap on “Skip” costs no try, and an old result doesn’t hide the next shift', async ({ open }) => {
+  const [deal] = DEALS as [Deal];
+  const { page } = await open(writeShiftLink({ deals: [deal] }), PHONE);
+  await press(page, 'Start the shift');
+  await button(page, 'Skip').evaluate(async (skip: HTMLElement) => {
+    const secondTap = new MouseEvent('click', { bubbles: true, detail: 1 });
+    skip.click();
+    while (!document.querySelector('[aria-keyshortcuts="1"]')) await new Promise(requestAnimationFrame);
+    document.querySelector('[aria-keyshortcuts="1"]')!.dispatchEvent(secondTap);
+  });
+  await solve(page, deal);
+  await page.getByRole('heading', { name: '100 of 100' }).waitFor();
+
+  await press(page, 'Another shift');
+  await reachAlert(page);
+  await page.goBack();
+  await screen(page, 'result').waitFor();
+  await page.goto(page.url().replace(/\?.*/, ''));
+  await page.getByRole('link', { name: 'Continue your shift' }).waitFor();
+});
+
 test('a link that is cut short says so, and offers a new shift', async ({ open }) => {
   const link = writeShiftLink({ deals: DEALS });
   const { page } = await open(link.slice(0, link.lastIndexOf('_')), LAPTOP);

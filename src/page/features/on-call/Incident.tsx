@@ -1,4 +1,12 @@
-import { type KeyboardEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react';
+import {
+  type KeyboardEvent,
+  type MouseEvent,
+  type ReactNode,
+  useCallback,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react';
 import { useStore } from 'zustand';
 import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
@@ -6,6 +14,7 @@ import type { Counter, PlayedIncident, PlayedOption } from '#runs/on-call/playIn
 import { type Deal, getListing, getPoints, listOptions } from '#runs/on-call/shift.ts';
 import { Button, cx } from '../../ui/index.ts';
 import { keepNumbersAttached } from '../screens/screenParts.ts';
+import { useDoubleTapGuard } from '../screens/useDoubleTapGuard.ts';
 import { useScreenKeys } from '../screens/useScreenKeys.ts';
 import { createPlayhead } from '../story/playhead.ts';
 import { PlayheadPicture } from '../story/StoryPicture.tsx';
@@ -45,8 +54,15 @@ function usePlayback(
     return created;
   });
   const index = useStore(playhead.store, ({ micros }) => times.findLastIndex((sampleMicros) => sampleMicros <= micros));
+  // At the end, other buttons take the place of *Skip*.
+  const subscribeToEnd = useCallback(
+    (onEnd: () => void) =>
+      playhead.store.subscribe(({ micros }, before) => before.micros < toMicros && micros >= toMicros && onEnd()),
+    [playhead, toMicros],
+  );
   return {
     playhead,
+    guardClick: useDoubleTapGuard(subscribeToEnd),
     index,
     isOver: times[index]! >= toMicros,
     skip: () => playhead.show(toMicros),
@@ -57,7 +73,7 @@ function usePlayback(
 /** The fault strikes, the run pauses, and the player chooses. */
 export function Alert({ deal, played, tries, onChoose }: Props & { onChoose(optionId: string): void }) {
   const { scenario, times, alertMicros, system, harm } = played;
-  const { playhead, index, isOver, skip, replay } = usePlayback(
+  const { playhead, guardClick, index, isOver, skip, replay } = usePlayback(
     scenario,
     played,
     times[0]!,
@@ -98,6 +114,7 @@ export function Alert({ deal, played, tries, onChoose }: Props & { onChoose(opti
       tone={hasFired ? 'alarm' : 'calm'}
       title={hasFired ? getListing(deal).alert : 'No alert yet'}
       subtitle={system}
+      guardClick={guardClick}
       counters={hasFired && <Figure counter={harm} index={index} />}
       picture={
         <PlayheadPicture
@@ -151,7 +168,7 @@ export function Try({ deal, played, tries, onContinue }: Props & { onContinue():
   const { times, alertMicros } = played;
   const optionId = tries.at(-1)!;
   const option = played.options[optionId]!;
-  const { playhead, index, isOver, skip } = usePlayback(
+  const { playhead, guardClick, index, isOver, skip } = usePlayback(
     option.scenario,
     played,
     alertMicros,
@@ -166,6 +183,7 @@ export function Try({ deal, played, tries, onContinue }: Props & { onContinue():
     <Layout
       {...(hasStopped ? describeStop(option) : { tone: 'alarm', title: getListing(deal).alert })}
       subtitle={`You chose: ${phrase}.`}
+      guardClick={guardClick}
       counters={
         <>
           <Figure counter={option.harm} index={index} isCompared={isChange} />
@@ -247,14 +265,15 @@ type LayoutProps = {
   readonly counters: ReactNode;
   readonly picture: ReactNode;
   readonly children: ReactNode;
+  guardClick(event: MouseEvent): void;
 };
 
-function Layout({ tone, title, subtitle, counters, picture, children }: LayoutProps) {
+function Layout({ tone, title, subtitle, counters, picture, children, guardClick }: LayoutProps) {
   const heading = useRef<HTMLHeadingElement>(null);
   // The button that led here is gone, and a screen reader should begin at the top.
   useLayoutEffect(() => heading.current!.focus({ preventScroll: true }), []);
   return (
-    <section className={styles.incident}>
+    <section className={styles.incident} onClickCapture={guardClick}>
       <div className={cx(styles.banner, styles[tone])} data-tone={tone}>
         <div>
           <h2 ref={heading} tabIndex={-1} aria-live="assertive">

@@ -30,7 +30,10 @@ function BookmarkedShift({ shift, siteMenu }: Pick<Props, 'siteMenu'> & { readon
   useEffect(() => {
     if (progress === undefined) return;
     const name = `On call: incident ${progress.tries.length} of ${shift.deals.length}`;
-    saveBookmark('shift', { name, href: writeShiftLink(shift), isFinished: progress.screen === 'result' });
+    const href = writeShiftLink(shift);
+    const isFinished = progress.screen === 'result';
+    // Going back to an old result must not hide a shift that is under way.
+    if (!isFinished || readBookmark('shift')?.href === href) saveBookmark('shift', { name, href, isFinished });
   }, [progress, shift]);
   const another = (
     <Button size="large" onClick={startNewShift}>

@@ -16,7 +16,7 @@ export function Sheet({ title, onNext, buttons, children }: Props) {
   useLayoutEffect(() => heading.current!.focus({ preventScroll: true }), []);
   useScreenKeys({ next: onNext, back: undefined });
   return (
-    <section className={styles.sheet}>
+    <section className={styles.sheet} data-scrolls="">
       <h2 ref={heading} tabIndex={-1}>
         {title}
       </h2>

@@ -25,10 +25,8 @@ export type ScreenKeys = {
 /** Moves between screens with a keyboard or a clicker. */
 export function useScreenKeys({ next, back, findOtherAction, isInDialog = false }: ScreenKeys): void {
   function findAction({ key, target }: KeyboardEvent): Action {
-    const isScrolling =
-      target instanceof HTMLElement &&
-      target.scrollHeight > target.clientHeight + 1 &&
-      target.hasAttribute('data-scrolls');
+    const text = target instanceof Element ? target.closest('[data-scrolls]') : null;
+    const isScrolling = text !== null && text.scrollHeight > text.clientHeight + 1;
     if (isScrolling && SCROLL_KEYS.includes(key)) return undefined;
     const isOnControl = target instanceof Element && target.closest('button, a, summary') !== null;
     if (NEXT_KEYS.includes(key) || (PRESS_KEYS.includes(key) && !isOnControl)) return next;

@@ -139,7 +139,10 @@ export const deck: Deck<LeaderElection, keyof typeof remedies> = {
           'fails',
           'That keeps a slow leader from being replaced. These were dead, so the standbys only waited longer.',
         ],
-        nothing: ['fails', 'Leaders kept crashing, and each time the standbys waited out the whole lease.'],
+        nothing: [
+          'fails',
+          'Leaders kept crashing, and each time jobs piled up for the whole 8 s lease. They only caught up between crashes.',
+        ],
       },
     },
     {
@@ -162,7 +165,7 @@ export const deck: Deck<LeaderElection, keyof typeof remedies> = {
         ],
         shorter: ['fails', 'A new leader took over sooner, but the old one still woke up and finished its write.'],
         idempotent: [
-          'fails',
+          'helps',
           'That kept duplicates out of the album, but storage still accepted the old leader’s writes.',
         ],
       },

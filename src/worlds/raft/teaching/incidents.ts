@@ -74,7 +74,7 @@ export const deck: Deck<ReplicatedQueue, keyof typeof remedies> = {
         ],
         quorum: [
           'fails',
-          'That removes a leader that has lost its majority. These leaders had one, until server 5’s higher term deposed them.',
+          'These leaders had their majority, until server 5’s higher term deposed them. etcd’s CheckQuorum also ignores such elections, but this change doesn’t.',
         ],
       },
     },

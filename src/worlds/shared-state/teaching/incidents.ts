@@ -4,7 +4,7 @@ import type { SharedState } from '../model/types.ts';
 const remedies = {
   skip: {
     fixId: 'skip-locked',
-    phrase: 'Lock each job until it’s done, and let other apps skip it',
+    phrase: 'Lock each job in a transaction, and let other apps skip it',
     set: { claiming: 'skipLocked' },
   },
   mark: { fixId: 'longer-claim', phrase: 'Let a mark last for 10 s', set: { claimTimeoutMs: 10_000 } },
@@ -21,7 +21,7 @@ const remedies = {
   primary: { fixId: 'consistent-read', phrase: 'Always read from the primary', set: { readFrom: 'primary' } },
   confirm: {
     fixId: 'confirm-after-replica',
-    phrase: 'Confirm a commit only once the replica has it',
+    phrase: 'Confirm a commit only once the replica has applied it',
     set: { waitForReplica: true },
   },
 } satisfies Deck<SharedState>['remedies'];

@@ -62,10 +62,7 @@ export const deck: Deck<Streams, keyof typeof remedies> = {
           'fails',
           'That evens out a busy customer’s records. The blocked partition still got its share, and none got past the failing record.',
         ],
-        consumers: [
-          'fails',
-          'That adds capacity, but a partition is read in order. Its consumer kept retrying the same record.',
-        ],
+        consumers: ['fails', 'The extra consumer got no partition, and the blocked one kept retrying the same record.'],
         fewer: [
           'fails',
           'That shortens the time between fetches. The failing record was still first in line, so nothing behind it moved.',

@@ -36,7 +36,7 @@ export default function ShiftStep({ step, deals, scenario, moves, onPhase }: Shi
   const reportPhase = useEffectEvent(onPhase);
   useEffect(() => reportPhase(isRevealed ? 'verdict' : 'read'), [isRevealed]);
   useEffect(() => {
-    if (progress?.isRepeat === false) participant?.reportShift(formatShift(deals), progress.tries);
+    if (progress) participant?.reportShift(formatShift(deals), progress.tries);
   }, [participant, deals, progress]);
   useEffect(() => void (isShiftOpen && participant?.keepPlace()), [participant, isShiftOpen]);
 
@@ -81,7 +81,7 @@ export default function ShiftStep({ step, deals, scenario, moves, onPhase }: Shi
       {isProjected && !results && (
         <QrCode text={getLiveUrl(writeShiftLink({ deals }), undefined)} label="A QR code of the shift’s link" />
       )}
-      {participant && progress?.isRepeat && <p>Only your first play of these incidents counts for the room.</p>}
+      {participant && progress?.isRepeat && <p>Only your first play of this shift counts for the room.</p>}
       {(isProjected || isFinished) && (
         <PanelLink onPress={open} isAlwaysShown={!results}>
           {isProjected ? 'Play on the screen' : 'See your score'}

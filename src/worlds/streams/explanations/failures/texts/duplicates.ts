@@ -165,7 +165,7 @@ export const duplicates = {
       ],
       confirmSources: [KAFKA_OPERATIONS],
       confusedWith: ['streams/max-poll-exceeded', 'streams/redelivery'],
-      fixes: ['offset-with-result', 'idempotent'],
+      fixes: ['offset-with-result', 'idempotent', 'longer-session'],
     },
     example: 'zombie',
   },

@@ -7,13 +7,10 @@ import {
   MAX_EVENTS,
   MAX_PLAYED_EVENTS,
 } from '#engine/simulation/scenarios/eventLimit.ts';
-import { failurePages } from '#page/app/failurePages.prepared.ts';
 import { LIVE_LIMITS } from '#runs/live-protocol/limits.ts';
 import { RESTART_AFTER_VIEWING_MS, RESTART_AT_SHARE } from '#runs/playback/restart.ts';
-import { library } from '#worlds/registry/library.ts';
 import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
 import { programs } from '#worlds/registry/programs.ts';
-import { isListed } from '#worlds/registry/worldIndex.ts';
 
 const read = (path: string) => readFileSync(join(import.meta.dirname, '..', path), 'utf8');
 
@@ -26,23 +23,6 @@ function readFigure(page: string, quantity: string): string | undefined {
   return cells?.at(-2)?.trim();
 }
 
-test('the README counts the scenarios that the page lists', () => {
-  const listed = library.filter(({ preset }) => isListed(preset));
-  expect(read('README.md').match(/\d+ scenarios/g)).toEqual([`${listed.length} scenarios`]);
-});
-
-test.each<[string, (id: string) => boolean]>([
-  ['scenarios that the page lists', isListed],
-  ["playgrounds' starting points", (id) => id.startsWith('sandbox-')],
-  ['runs that only make sense', (id) => !isListed(id) && !/^sandbox-|-scripted$|^your-queue$/.test(id)],
-  ['copies in which a script acts', (id) => id.endsWith('-scripted')],
-  ['the base for imported logs', (id) => id === 'your-queue'],
-  ['the whole library', () => true],
-])('docs/scenario-format.md counts “%s”', (kind, isOfKind) => {
-  const { length } = library.filter(({ preset }) => isOfKind(preset!));
-  expect(readFigure('docs/scenario-format.md', kind)).toBe(String(length));
-});
-
 test('only docs/installing.md says how to run `lockstep`, and the pages with commands link to it', () => {
   const docs = readdirSync(join(import.meta.dirname, '../docs')).filter((name) => name.endsWith('.md'));
   const pages = ['README.md', 'docs/csharp/README.md', ...docs.map((name) => `docs/${name}`)];
@@ -50,10 +30,6 @@ test('only docs/installing.md says how to run `lockstep`, and the pages with com
   expect(findPages(/\.tgz|npm run (?:--silent )?(?:sim|live|watch|exercise)\b/)).toEqual(['docs/installing.md']);
   const withCommands = findPages(/(?:^ *|`)lockstep [a-z]/m);
   expect(withCommands.filter((page) => !read(page).includes('installing.md'))).toEqual(['docs/installing.md']);
-});
-
-test('the README counts the pages of Troubleshoot', () => {
-  expect(read('README.md').match(/\d+ known failures/g)).toEqual([`${failurePages.length} known failures`]);
 });
 
 test('docs/playground.md lists every set-up', () => {

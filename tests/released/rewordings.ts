@@ -2,7 +2,7 @@ export type Rewording = { readonly released: string; readonly current: string };
 
 /**
  * By storage key: the released questions and options that now have other words. List a text only if somebody who chose an option back
- * then would agree that they chose today's. Otherwise, give the question a new revision in `src/page/state/answerKeys.ts`.
+ * then would agree that they chose today's. Otherwise, give the question a new revision in `src/page/state/migrations/questionRevisions.ts`.
  */
 export const REWORDINGS: { readonly [storageKey: string]: readonly Rewording[] } = {
   'lockstep.bet.aws-2025': [

@@ -84,7 +84,7 @@ describe('a label names the version that was checked', () => {
     expect(project).toContain(`"${name}" Version="${version}.`);
   });
 
-  test.each(listMentions(false))('the checks that were made once list $product $version', ({ product, version }) => {
+  test.each(listMentions(false))('the README’s sources list $product $version', ({ product, version }) => {
     const name = product === 'Microsoft.Extensions.Http.Resilience' ? 'dotnet/extensions' : product;
     expect(readFileSync('src/engine/recipes/README.md', 'utf8')).toContain(`${name} ${version}.`);
   });

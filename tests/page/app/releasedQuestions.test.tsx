@@ -16,7 +16,7 @@ import { findMissingNames } from '../../support/releasedNames.ts';
 /*
  * Bets and choices are stored as indexes, so the question and the options behind a released storage key must keep their meaning. If a
  * test here fails, list the new words in `tests/released/rewordings.ts`, or give a new meaning a new revision in
- * `src/page/state/answerKeys.ts`.
+ * `src/page/state/migrations/questionRevisions.ts`.
  */
 
 type Question = {

@@ -1,5 +1,5 @@
 // Measures how long a scenario link takes to show its first picture on a throttled network: npm run bench -- load
-// It also compares the wait for a link to a late moment with the last release.
+// It also compares the wait for a link to a late moment with the wait for its start, and with the last release.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,6 +12,7 @@ import { openTab } from './tab.mjs';
 const LINK = '#/play?s=kill-the-leader';
 /** A simulated minute into Raft's playground. */
 const MOMENT_LINK = '#/play?s=sandbox-raft&r=7&until=60000&t=60000&e=5';
+const PLAYGROUNDS = ['retries', 'uneven', 'leader', 'raft', 'stream', 'database'];
 const MOMENT_MARK = 'moment shown';
 const TURNS = 5;
 const NETWORKS = [
@@ -77,7 +78,7 @@ async function measureMomentMs(browser, url, slowdown) {
   const tab = await openTab(browser, DESKTOP);
   await tab.slowDown(slowdown);
   await tab.send('Page.addScriptToEvaluateOnNewDocument', { source: `(${markMoment})('${MOMENT_MARK}')` });
-  await tab.go(url + MOMENT_LINK);
+  await tab.go(url);
   const { ms } = await tab.until(readLoad, MOMENT_MARK);
   await tab.close();
   return ms;
@@ -93,13 +94,31 @@ async function compareMoments(browser, oldUrl, newUrl) {
     const before = [];
     const now = [];
     for (let turn = 0; turn < TURNS; turn++) {
-      before.push(await measureMomentMs(browser, oldUrl, slowdown));
-      now.push(await measureMomentMs(browser, newUrl, slowdown));
+      before.push(await measureMomentMs(browser, oldUrl + MOMENT_LINK, slowdown));
+      now.push(await measureMomentMs(browser, newUrl + MOMENT_LINK, slowdown));
     }
     const [oldSeconds, newSeconds] = [before, now].map((waits) => (median(waits) / 1_000).toFixed(2));
     console.log(
       `CPU slowdown ${slowdown}: a link's moment after ${newSeconds} s (${LAST_RELEASE.version}: ${oldSeconds} s)`,
     );
+  }
+}
+
+/**
+ * @param {import('playwright').Browser} browser
+ * @param {string} url
+ */
+async function compareWithStart(browser, url) {
+  for (const name of PLAYGROUNDS) {
+    const link = `${url}#/play?s=sandbox-${name}&r=7&until=60000&e=7`;
+    const start = [];
+    const late = [];
+    for (let turn = 0; turn < TURNS; turn++) {
+      start.push(await measureMomentMs(browser, `${link}&t=0`, 1));
+      late.push(await measureMomentMs(browser, `${link}&t=60000`, 1));
+    }
+    const ratio = (median(late) / median(start)).toFixed(2);
+    console.log(`sandbox-${name}: 0:60 after ${median(late).toFixed(0)} ms, or ${ratio} times as long as its start`);
   }
 }
 
@@ -117,6 +136,7 @@ export async function benchLoad() {
         `${network.megabitsPerSecond} Mbit/s, ${network.latencyMs} ms: first picture after ${seconds} s, ${kilobytes} kB in ${median(loads.map(({ requests }) => requests))} requests`,
       );
     }
+    await compareWithStart(browser, url);
     await withCommit(LAST_RELEASE.commit, async (tree, folder) => {
       const oldPage = await servePage(tree, join(folder, 'before'));
       await compareMoments(browser, oldPage.url, url).finally(oldPage.close);

@@ -1,4 +1,4 @@
-// Times stories, their editor, the tours' sliders and the list of scenarios: npm run bench -- stories
+// Times stories, their editor, On call, the tours' sliders and the list of scenarios: npm run bench -- stories
 
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -50,6 +50,7 @@ const LONG_RUNS = {
 };
 const RUNS = [
   ['30 s, 1 action', SHORT_RUN],
+  ['30 min, 1 action', toQuery({ keys: 's=sandbox-uneven&r=7', role: 'worker', seconds: 1_800, actions: 1 })],
   ...Object.entries(LONG_RUNS).map(([name, query]) => [`${name}, 30 min, 500 actions`, query]),
 ];
 
@@ -62,9 +63,17 @@ const TURNS = {
   'shared-state': 'choose-timeout',
 };
 
+/** One from each system. */
+const INCIDENTS = ['queue-3', 'balancer-5', 'leader-4', 'raft-2', 'stream-3', 'database-3'];
+
+const PICTURE = '[data-address]:not([aria-busy="true"] *)';
 const MILESTONES = {
-  picture: '[data-address]:not([aria-busy="true"] *)',
+  picture: PICTURE,
   summary: '[data-story="summary"] [aria-live] > h2',
+  chart: '[data-chart]',
+  act: `[data-story="secondAct"] ${PICTURE}`,
+  incident: `[data-on-call="alert"] ${PICTURE}`,
+  try: `[data-on-call="try"] ${PICTURE}`,
   list: '#scenarios-outages a',
 };
 const TYPED = 'leader lost a job';
@@ -72,7 +81,8 @@ const KEY_GAP_MS = 100;
 const STACK_TRACE = 'at shop.Orders.save(Orders.java:42) '.repeat(600);
 
 /**
- * Runs in the page: measures the time to each milestone, and from each key press, until the end of the next frame.
+ * Runs in the page: measures the time to each milestone, from the latest click or else from the navigation, and the
+ * time from each key press. Both last until the end of the next frame.
  * @param {typeof MILESTONES} milestones
  */
 function instrument(milestones) {
@@ -83,11 +93,13 @@ function instrument(milestones) {
       port2.postMessage(null);
     });
   addEventListener('keydown', ({ timeStamp }) => measure('key', timeStamp), true);
+  let clickMs = 0;
+  addEventListener('click', ({ timeStamp }) => (clickMs = timeStamp), true);
   for (const [name, selector] of Object.entries(milestones)) {
     const observer = new MutationObserver(() => {
       if (document.querySelector(selector) === null) return;
       observer.disconnect();
-      measure(name);
+      measure(name, clickMs);
     });
     observer.observe(document, { subtree: true, childList: true, attributeFilter: ['aria-busy'] });
   }
@@ -151,12 +163,38 @@ async function fillSteps(tab) {
   }
 }
 
+/** Only a story in which a fix helps has a second act. @param {Tab} tab @param {string} label @param {Report} report */
+async function timeSecondAct(tab, label, report) {
+  const { hasAct } = await tab.until(() => ({ hasAct: document.body.textContent.includes('Watch it with') }));
+  if (!hasAct) return;
+  report(`${label}: chart`, await takeMs(tab, 'chart'));
+  await click(tab, 'Watch it with');
+  report(`${label}: second act`, await takeMs(tab, 'act'));
+  await tab.send('Runtime.evaluate', { expression: 'history.back()' });
+  await tab.until((selector) => document.querySelector(selector) !== null, MILESTONES.summary);
+}
+
+/** Starts each shift as soon as its button shows, and tries its first option. @param {Visit} visit @param {Report} report */
+async function timeIncidents(visit, report) {
+  for (const id of INCIDENTS) {
+    await visit(`#/on-call?shift=1_${id}.2`, async (tab) => {
+      await click(tab, 'Start the shift');
+      report(`incident (${id}): first picture`, await takeMs(tab, 'incident'));
+      await tab.press('ArrowRight');
+      await focus(tab, '[aria-keyshortcuts="1"]');
+      await click(tab, await tab.until(() => document.activeElement?.textContent));
+      report(`incident (${id}): try`, await takeMs(tab, 'try'));
+    });
+  }
+}
+
 /** @param {Visit} visit @param {Report} report */
 async function timeStories(visit, report) {
   for (const [name, query] of RUNS) {
     await visit(`#/story?${query}`, async (tab) => {
       report(`story (${name}): first picture`, await takeMs(tab, 'picture'));
       report(`story (${name}): summary`, await takeMs(tab, 'summary'));
+      await timeSecondAct(tab, `story (${name})`, report);
       if (query !== SHORT_RUN && query !== LONG_RUNS.Raft) return;
       await click(tab, 'Edit');
       await focus(tab, 'li textarea');
@@ -237,11 +275,13 @@ export async function benchStories() {
         await tab.go(url + hash);
         await use(tab).finally(tab.close);
       };
-      for (const time of [timeStories, timeSliders, timeList]) await time(visit, report);
+      for (const time of [timeStories, timeIncidents, timeSliders, timeList]) await time(visit, report);
     }
     console.log(`| Elapsed ms | Normal | Main thread ${SLOWDOWN}× slower |\n|---|--:|--:|`);
     for (const [label, times] of rows) console.log(`| ${label} | ${times.join(' | ')} |`);
-    console.log('\nChromium throttles only the main thread, and not the worker that drafts a summary.');
+    console.log(
+      '\nChromium throttles only the main thread, and not the worker that drafts a summary or plays an incident.',
+    );
     printCommands(folder);
   } finally {
     await browser.close();

@@ -1,7 +1,7 @@
 // A browser tab without an attached debugger. In a Playwright page, Chromium records stack traces, which makes V8 parse
-import { setTimeout as sleep } from 'node:timers/promises';
-
 // the scripts twice. Real browsers don't do that work.
+
+import { setTimeout as sleep } from 'node:timers/promises';
 
 /** @typedef {{ width: number, height: number, isPhone?: boolean, pixelRatio?: number }} Device */
 

@@ -7,7 +7,7 @@
 // An action, a frame and the memory as a playground grows older: npm run bench -- playground
 // CPU time and peak memory of importing a large log: npm run bench -- logs
 // The wait for a program's picture and grades compared with a commit: npm run bench -- grading HEAD~1
-// Stories, their editor, the tours' sliders and the list of scenarios: npm run bench -- stories
+// Stories, their editor, On call, the tours' sliders and the list of scenarios: npm run bench -- stories
 // The live server's resource use: npm run bench -- room
 import process from 'node:process';
 import { benchAgainst } from '../bench/against.mjs';

@@ -13,7 +13,7 @@ import type {
 } from '../simulation/kernel/types.ts';
 import { formatMissedReason } from '../simulation/scenarios/formatMissedReason.ts';
 import { formatParameterValue } from '../simulation/scenarios/formatParameter.ts';
-import { withDisplayNames } from '../simulation/scenarios/names.ts';
+import { createNamer } from '../simulation/scenarios/names.ts';
 import type { ParameterDescription, ProcessDescription, Sentence } from '../simulation/scenarios/types.ts';
 import { getStopPhrase } from './plannedStops.ts';
 
@@ -52,7 +52,8 @@ export function createKernelEntryFormatter<W extends WorldTypes>(
   // The entries come from the same world, so its callbacks get only its own messages and values.
   const { processes, parameters, describeMessage: ofMessage, settings = {} } = names as unknown as WorldNames;
   const described = new Map(parameters.map((parameter) => [parameter.name, parameter]));
-  const name = (address: unknown) => withDisplayNames({ processes }, String(address));
+  const nameAddress = createNamer(processes);
+  const name = (address: unknown) => nameAddress(String(address));
   const getLabel = (parameter: string) => described.get(parameter)?.label ?? parameter;
 
   const describeChange = (parameter: string, value: Json): Sentence => {

@@ -1,4 +1,5 @@
 import { least, min } from 'd3-array';
+import { memoize } from '#common/utils/memoize.ts';
 import { escapeRegExp } from '#common/utils/text.ts';
 import { getJobNoun, withDisplayNames } from '../simulation/scenarios/names.ts';
 import { applyTerms } from '../simulation/scenarios/terms.ts';
@@ -68,14 +69,6 @@ function countIds(ranges: readonly Range[]): number {
     highest = Math.max(highest, to);
   }
   return count;
-}
-
-function memoize<T>(compute: (key: string) => T): (key: string) => T {
-  const cache = new Map<string, T>();
-  return (key) => {
-    if (!cache.has(key)) cache.set(key, compute(key));
-    return cache.get(key)!;
-  };
 }
 
 /** Reads the names in a text. It needs no list of them, so a world's sentences and shapes only have to agree. */

@@ -1,3 +1,4 @@
+import { memoize } from '#common/utils/memoize.ts';
 import { capitalize, withArticle } from '#common/utils/text.ts';
 import { getGroupName } from '../kernel/addresses.ts';
 import { applyTerms, mapOutsideNames } from './terms.ts';
@@ -36,6 +37,10 @@ export function withDisplayNames(world: HasProcesses, text: string): string {
 export function withDisplayNamesCapitalised(world: HasProcesses, text: string): string {
   return capitalize(withDisplayNames(world, text));
 }
+
+/** Names an address in our own words: "worker 1", "the queue". It's cached, because the event log asks at every entry. */
+export const createNamer = (processes: HasProcesses['processes']): ((address: string) => string) =>
+  memoize((address) => withDisplayNames({ processes }, address));
 
 function getDisplayName({ processes }: HasProcesses, token: string): string | undefined {
   if (token.startsWith('holder-of:')) return `the holder of job ${token.slice('holder-of:'.length)}`;

@@ -1,14 +1,15 @@
 import { formatExactMs } from '#common/format/duration.ts';
 import { createKernelEntryFormatter, createSentence, type DroppedMessage } from '#engine/narration/kernelSentences.ts';
 import type { DropReason } from '#engine/simulation/kernel/trace.ts';
-import type { Address } from '#engine/simulation/kernel/types.ts';
-import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import { createNamer } from '#engine/simulation/scenarios/names.ts';
 import type { Sentence } from '#engine/simulation/scenarios/types.ts';
 import { leaderElectionParameters } from '../model/parameters.ts';
 import { processes } from '../model/processes.ts';
 import type { ElectionMessage } from '../model/protocol/messages.ts';
 import type { EndOfLeadership } from '../model/protocol/types.ts';
 import type { Entry, LeaderElection } from '../model/types.ts';
+
+const getDisplayName = createNamer(processes);
 
 const describeKernelEntry = createKernelEntryFormatter<LeaderElection>({
   processes,
@@ -86,11 +87,6 @@ function describeDroppedMessage(message: ElectionMessage, reason: DropReason): D
     about: id === undefined ? '' : ` about job ${id}`,
     itemId: id,
   };
-}
-
-/** The name of a process in a sentence: "coordinator 1", "the lock service". */
-function getDisplayName(address: Address): string {
-  return withDisplayNames({ processes }, address);
 }
 
 /** Describes a trace entry for the event log; undefined if it gets no row. */

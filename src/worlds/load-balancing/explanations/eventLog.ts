@@ -2,8 +2,8 @@ import { formatExactMs, formatMs } from '#common/format/duration.ts';
 import { formatCounted, formatNumber } from '#common/format/format.ts';
 import { formatList } from '#common/utils/text.ts';
 import { createKernelEntryFormatter, createSentence, type DroppedMessage } from '#engine/narration/kernelSentences.ts';
-import type { Address, WorldView } from '#engine/simulation/kernel/types.ts';
-import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import type { WorldView } from '#engine/simulation/kernel/types.ts';
+import { createNamer } from '#engine/simulation/scenarios/names.ts';
 import type { Sentence } from '#engine/simulation/scenarios/types.ts';
 import { distributionParameters } from '../model/parameters.ts';
 import { processes } from '../model/processes.ts';
@@ -34,7 +34,7 @@ function ofMessage(message: DistributionMessage): DroppedMessage {
   return { level: 'trouble', words: message.kind, about: id === undefined ? '' : ` about job ${id}`, itemId: id };
 }
 
-const name = (address: Address): string => withDisplayNames({ processes }, address);
+const name = createNamer(processes);
 
 /** Describes a trace entry for the event log; undefined if it gets no row. */
 export function describeDistributionEntry(

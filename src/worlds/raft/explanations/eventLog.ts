@@ -1,6 +1,6 @@
 import { createKernelEntryFormatter, createSentence, type DroppedMessage } from '#engine/narration/kernelSentences.ts';
 import type { DropReason } from '#engine/simulation/kernel/trace.ts';
-import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import { createNamer } from '#engine/simulation/scenarios/names.ts';
 import type { Sentence } from '#engine/simulation/scenarios/types.ts';
 import { replicatedQueueParameters } from '../model/parameters.ts';
 import { processes } from '../model/processes.ts';
@@ -32,10 +32,7 @@ function describeDroppedMessage(message: RaftMessage, reason: DropReason): Dropp
   };
 }
 
-/** The name of a process in a sentence: "server 1". */
-function getDisplayName(address: string): string {
-  return withDisplayNames({ processes }, address);
-}
+const getDisplayName = createNamer(processes);
 
 function formatServerNumbers(addresses: readonly string[]): string {
   return addresses.map((address) => address.replace('server-', '')).join(', ');

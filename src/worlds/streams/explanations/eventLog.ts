@@ -2,8 +2,7 @@ import { formatExactMs } from '#common/format/duration.ts';
 import { formatCounted, formatNumber } from '#common/format/format.ts';
 import { createKernelEntryFormatter, createSentence, type DroppedMessage } from '#engine/narration/kernelSentences.ts';
 import { formatOrdinal } from '#engine/narration/wording.ts';
-import type { Address } from '#engine/simulation/kernel/types.ts';
-import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import { createNamer } from '#engine/simulation/scenarios/names.ts';
 import type { Sentence } from '#engine/simulation/scenarios/types.ts';
 import { streamsParameters } from '../model/parameters.ts';
 import { processes } from '../model/processes.ts';
@@ -14,7 +13,7 @@ import type { AnyEntry, Entry, Streams } from '../model/types.ts';
 import { describeMessage, FORWARD_TARGETS } from './messageSummaries.ts';
 import { formatLeases, formatOffsets, formatPartitions, formatRecords } from './wording.ts';
 
-const name = (address: Address): string => withDisplayNames({ processes }, address);
+const name = createNamer(processes);
 
 const describeKernelEntry = createKernelEntryFormatter<Streams>({
   processes,

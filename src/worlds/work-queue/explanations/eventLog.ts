@@ -2,8 +2,8 @@ import { formatExactMs, formatMs } from '#common/format/duration.ts';
 import { createKernelEntryFormatter, createSentence, type DroppedMessage } from '#engine/narration/kernelSentences.ts';
 import { formatJobs } from '#engine/narration/wording.ts';
 import type { DropReason } from '#engine/simulation/kernel/trace.ts';
-import type { Address, EntryOf, TraceEntry, WorldView } from '#engine/simulation/kernel/types.ts';
-import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
+import type { EntryOf, TraceEntry, WorldView } from '#engine/simulation/kernel/types.ts';
+import { createNamer } from '#engine/simulation/scenarios/names.ts';
 import type { Sentence } from '#engine/simulation/scenarios/types.ts';
 import { workQueueParameters } from '../model/parameters.ts';
 import { processes } from '../model/processes.ts';
@@ -54,10 +54,7 @@ function ofMessage(message: WorkQueueMessage, reason: DropReason): DroppedMessag
   return { level: isHarmless ? 'detail' : 'trouble', words: message.kind, about, itemId: id, isHarmless };
 }
 
-/** The display name of an address: "worker 1", "the queue". */
-function name(address: Address): string {
-  return withDisplayNames({ processes }, address);
-}
+const name = createNamer(processes);
 
 function deliveries(count: number): string {
   return count === 1 ? 'one delivery' : `${count} deliveries`;

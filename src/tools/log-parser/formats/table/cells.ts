@@ -1,6 +1,6 @@
 import { formatCounted } from '#common/format/format.ts';
+import { memoize } from '#common/utils/memoize.ts';
 import { describeValue } from '#engine/simulation/scenarios/validation.ts';
-import { memoize } from '../../collections/memoize.ts';
 import { type ImportQuestion, LogParseError } from '../../file/logParseError.ts';
 import { type OnProgress, trackProgress } from '../../file/progress.ts';
 import {

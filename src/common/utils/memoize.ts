@@ -1,7 +1,7 @@
-/** Statuses and workers' names have far fewer distinct values. Free text would only fill the cache. */
+/** Some texts are all different, such as a column of ids. */
 const MAX_CACHED_VALUES = 1_000;
 
-/** Caches a pure function of a cell's text. */
+/** Caches a pure function of a text. */
 export function memoize<Result>(compute: (text: string) => Result): (text: string) => Result {
   const results = new Map<string, Result>();
   return (text) => {

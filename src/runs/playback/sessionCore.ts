@@ -62,7 +62,7 @@ export class SessionCore {
     };
     const initialPatch = this.playhead.continueSeek(ACTION_BUDGET_MS);
     this.seekProgress.setState(this.playhead.seekPercent);
-    this.store = createStore<SessionState & SessionActions>(() => ({
+    const state: SessionState & SessionActions = {
       ...this.deriveState(true),
       playing: false,
       isPausedByUser: false,
@@ -83,7 +83,10 @@ export class SessionCore {
       ...NO_STOP,
       ...initialPatch,
       ...createActions(this),
-    }));
+    };
+    // A store keeps its initial state for good, and this one would keep the first run's whole recording.
+    this.store = createStore(() => ({}) as typeof state);
+    this.store.setState(state);
     if (this.playhead.pendingSeek === undefined) this.showStopAtPlayhead();
   }
 

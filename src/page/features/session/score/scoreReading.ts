@@ -86,8 +86,10 @@ export function createScoreReader(session: Session, playground: Playground) {
     const findings = findWhatIsWrong(playground, state, periods);
     const harm = findings.troubles.find(isFelt);
     const win = counterfactual && findWin(counterfactual, { harm, isFresh: periods.isFresh }, state.world);
+    // A reading can outlive its run, so this closure must not capture the state, which holds the whole recording.
+    const { world } = state;
     const describe = (outcome: Outcome) =>
-      applyTerms(state.world, describeOutcome(outcome, periods, findings.ongoing.includes(outcome)));
+      applyTerms(world, describeOutcome(outcome, periods, findings.ongoing.includes(outcome)));
     const news = listNews(findings, win);
     const hasNews = findings.isStateFirst || news.length > 0;
     const isSummary = !hasNews && showsSummary(playground, state);

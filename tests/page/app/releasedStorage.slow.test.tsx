@@ -26,6 +26,7 @@ import { createServedStore } from '#page/features/programs/servedStore.ts';
 import { useTechStack } from '#page/features/recipes/techStackStore.ts';
 import { readHandRecord } from '#page/features/room/handRecord.ts';
 import { getQuestionKey } from '#page/features/room/questionKey.ts';
+import { getShiftResults } from '#page/features/room/shiftResults.ts';
 import { areSingleKeysEnabled } from '#page/features/session/singleKeys.ts';
 import { collectWork, importWork } from '#page/features/work/storedWork.ts';
 import { extractWorkFile } from '#page/features/work/workPage.ts';
@@ -48,6 +49,7 @@ import { hasPlayed } from '#page/state/playedScenarios.ts';
 import { readOpenLevel, readPassedLevels, readRevealedLevels } from '#page/state/programProgress.ts';
 import { isFromLink, readLessons } from '#page/state/savedLessons.ts';
 import { getStoryDraft, openSavedStory } from '#page/state/savedStories.ts';
+import { readExperience, useShiftProgress } from '#page/state/shifts.ts';
 import { getSolvedDares, readChosenDare } from '#page/state/solvedDares.ts';
 import { claimTabId, getTabId } from '#page/state/tabId.ts';
 import { readSavedText } from '#page/state/texts/savedText.ts';
@@ -63,6 +65,8 @@ import { loadUndoHistory } from '#page/state/undoStorage.ts';
 import { useWorkshopPlaces } from '#page/state/workshopProgress.ts';
 import { readThemeChoice } from '#page/ui/theme.ts';
 import { collectPrograms, countPassed, countSolvedDares } from '#runs/live-protocol/submissions.ts';
+import type { Deal, Experience } from '#runs/on-call/shift.ts';
+import { readShiftLink } from '#runs/on-call/shiftLink.ts';
 import type { UndoHistory } from '#runs/playback/session.ts';
 import { catalogue } from '#worlds/registry/library.ts';
 import { findProgram } from '#worlds/registry/programs.ts';
@@ -122,9 +126,22 @@ function readStory(id: string, part: string): unknown {
   if (part === 'versions') return readSavedText(STORY_PREFIX + id).versions;
   const text = getStoryDraft(id).read();
   const { title, by, story, names, stops, question, answers, script } = JSON.parse(text!);
-  const scenario = { title, by, story, names, stops, question, answers, script };
+  const fields = Object.entries({ title, by, story, names, stops, question, answers, script });
+  const scenario = Object.fromEntries(fields.filter(([, value]) => value !== undefined));
   expect(openSavedStory(text)).toMatchObject({ ok: true, value: { scenario } });
   return text;
+}
+
+function readDeals(shift: string): readonly Deal[] {
+  const linked = readShiftLink(new URLSearchParams({ shift }))!;
+  if (!linked.ok) throw new Error(linked.problem.sentence);
+  return linked.value.deals;
+}
+
+function readShifts(): object {
+  const shifts = Object.keys(JSON.parse(localStorage.getItem('lockstep.shifts')!));
+  const readProgress = (deals: readonly Deal[]) => renderHook(() => useShiftProgress(deals)).result.current;
+  return Object.fromEntries(shifts.map((shift) => [shift, readProgress(readDeals(shift))]));
 }
 
 /** The app's reader for each key `lockstep.<name>` or `lockstep.<name>.<id>` of localStorage. */
@@ -159,6 +176,8 @@ const LOCAL_READERS: { readonly [name: string]: (id: string, part: string) => un
   },
   story: readStory,
   bookmark: (id, part) => readBookmark((part === undefined ? id : `${id}.${part}`) as WorkId),
+  shifts: readShifts,
+  incidents: (list) => readExperience()[list as keyof Experience],
   chosenDare: readChosenDare,
   tourProgress: readTourProgress,
   playedScenarios: () => catalogue.presets.map(({ preset }) => preset!).filter(hasPlayed),
@@ -221,6 +240,7 @@ function expectSubmission(text: string): void {
     results,
     ...(dares && { dares }),
     ...(programs && { programs }),
+    ...(news.shifts && { shifts: news.shifts }),
     ...(news.scores && { scores: news.scores, triedValues: news.triedValues }),
   });
 }
@@ -439,6 +459,12 @@ test('the record of a live session of 1.7.0 still counts its passed levels', () 
   restoreLocalStorage('1.7.0');
   const programs = collectPrograms(Object.values(listRecords()[0]!.record.submissions));
   expect(['failures', 'poison'].map((level) => countPassed(programs, 'worker', level))).toEqual([1, 0]);
+});
+
+test('the record of a live session of 1.13.0 still has the score of its shift', () => {
+  restoreLocalStorage('1.13.0');
+  const submissions = Object.values(listRecords()[0]!.record.submissions);
+  expect(getShiftResults(readDeals('3_stream-1.1_stream-5.1_stream-2.1'), submissions).scores).toEqual([260]);
 });
 
 test('the outage that a learner of 1.7.0 caused in free play is still their own fault', () => {

@@ -8,6 +8,7 @@ import type { Scenario, Side } from '#engine/simulation/scenarios/types.ts';
 import { extractLinkFromPng } from '#page/features/share/pictureLink.ts';
 import { parseRoute } from '#page/state/route.ts';
 import { gradeVersion } from '#runs/grader/gradeVersion.ts';
+import { importLog as importWholeLog } from '#tools/log-parser/importLog.ts';
 import { createScenarioFromLog, inferSettings, readLog } from '#tools/log-parser/index.ts';
 import { exercises } from '#worlds/registry/exercises.ts';
 import { catalogue } from '#worlds/registry/library.ts';
@@ -89,6 +90,15 @@ function importLog(file: string, keepNames: boolean, folder = 'cases/own'): Scen
   );
 }
 
+/** The same, with the mark that a part of the log was left out. */
+function importIncompleteLog(file: string): Scenario {
+  const imported = importWholeLog(readFileSync(join(FOLDER, file)));
+  if (!imported.ok) throw new Error(imported.problem.sentence);
+  const { played } = imported;
+  const options = { title: file, keepNames: false, hasDeadLetters: false };
+  return createScenario(createScenarioFromLog(played, inferSettings(played), options));
+}
+
 const AUTHORED = {
   title: 'Wer räumt auf?',
   by: 'Zoë',
@@ -113,6 +123,17 @@ const STORY = {
     { when: { atMs: 7_000 }, why: 'Worker 1 crashes.', drafted: true },
     { when: { atMs: 18_000 }, why: 'Still failing.', stale: true },
   ],
+};
+
+const EXPLAINED_STORY = {
+  title: 'INC-518: payments ran twice',
+  by: 'Noor',
+  story: {
+    endMs: 20_000,
+    outcomeId: 'duplicates',
+    why: { text: 'Our store was <b>slow</b>.\nNobody knew {why}.' },
+    help: { text: 'Renew the timeout.', stale: true },
+  },
 };
 
 /** By playground: a process to kill, and what one of its controls does. */
@@ -250,6 +271,10 @@ function createCurrentLinks(): readonly string[] {
       { viewMs: 100, card: { kind: 'election', id: 20, shownEvent: 40 }, ranMs: 2_000 },
     ],
     [importLog('discarded-jobs.csv', false, 'engine/simulation/scenarios/links'), {}],
+    [createScenario({ preset: 'sandbox-slow-store', ...EXPLAINED_STORY }), { viewMs: 20_000 }],
+    [createScenario({ preset: 'sandbox-uneven', script: [{ atMs: 9_000, do: 'crash', target: 'worker-2' }] }), {}],
+    [createScenario({ preset: 'aws-2015', seed: 13 }), {}],
+    [importIncompleteLog('unreadable-row.csv'), {}],
     ...exercises.map((exercise) => {
       const [tried] = gradeVersion({ exercise: exercise.id, version: exercise.solution.id });
       return [tried!.scenario, {}] as const;
@@ -282,7 +307,7 @@ if (release !== undefined) {
     const opened = readLink(link, catalogue);
     if (!opened.ok) throw new Error(opened.problem.sentence);
     const { view, scenario } = opened.value;
-    const authored = [AUTHORED, STORY].find(({ by }) => by === scenario.by);
+    const authored = [AUTHORED, STORY, EXPLAINED_STORY].find(({ by }) => by === scenario.by);
     return JSON.stringify({ link, view, opens: getRunFields(scenario), authored });
   });
   writeFileSync(join(FOLDER, `${release}.jsonl`), `${lines.join('\n')}\n`);

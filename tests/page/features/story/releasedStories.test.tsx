@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { applyEdits, toEdits } from '#page/features/authoring/story/edits.ts';
 import { listOwnStops, type OpenedStory, openStory } from '#page/features/story/openedStory.ts';
 import { refreshDraftedSteps, type TimedStop, toDraftedStops } from '#page/features/story/steps.ts';
@@ -9,7 +10,24 @@ import { openSavedStory } from '#page/state/savedStories.ts';
 import { getWorldModule } from '#page/state/worldModules.ts';
 import { draftStory } from '#runs/stories/draftStory.ts';
 import type { Story } from '#runs/stories/story.ts';
-import STORIES from '../../../released/stories/1.12.0.json' with { type: 'json' };
+import { readReleases } from '../../../support/releasedNames.ts';
+
+type Released = {
+  readonly name: string;
+  readonly typed: {
+    readonly headline?: string;
+    readonly steps: readonly string[];
+    readonly bet?: object;
+    /** Since 1.13.0. */
+    readonly story?: Required<Pick<NonNullable<Scenario['story']>, 'outcomeId' | 'why' | 'help'>>;
+  };
+  readonly link: string;
+  readonly stored: string;
+};
+
+const STORIES = readReleases<readonly Released[]>('released/stories').flatMap(([file, stories]) =>
+  stories.map((story) => ({ file, ...story })),
+);
 
 const WORLDS = ['work-queue', 'distribution', 'replicated-queue'] as const;
 
@@ -27,7 +45,7 @@ const reword = (draft: Story): Story => ({
   steps: draft.steps.map((step) => ({ ...step, atMicros: step.atMicros - 1_000, text: 'Another step.' })),
 });
 
-describe.each(STORIES)('a story of 1.12.0 with $name', ({ typed, link, stored }) => {
+describe.each(STORIES)('a story of $file with $name', ({ typed, link, stored }) => {
   it.each([
     ['link', () => openLink(link.replace('#/story', '#/play'))],
     ['saved text', () => openSavedStory(JSON.parse(stored))],
@@ -39,6 +57,12 @@ describe.each(STORIES)('a story of 1.12.0 with $name', ({ typed, link, stored })
       const told = tellStory(opened, stops, draft);
       expect(told).toMatchObject({ headline: typed.headline, staleCount: 0, hasByline: true });
       expect(told.steps.flatMap(({ kind, text }) => (kind === 'author' ? text : []))).toEqual(typed.steps);
+      if (typed.story) {
+        expect(opened.scenario.story).toMatchObject(typed.story);
+        expect([told.why, told.help]).toEqual(
+          [typed.story.why, typed.story.help].map(({ text }) => ({ text, isAuthors: true })),
+        );
+      }
       expect(told.steps.some(({ kind }) => kind === 'measured')).toBe(true);
       expect(told.screens[0]!.kind).toBe(typed.bet ? 'bet' : 'summary');
 

@@ -166,6 +166,7 @@ const ENGINES: { readonly [file: string]: number } = {
   '1.10.0.json': 7,
   '1.11.0.json': 7,
   '1.12.0.json': 7,
+  '1.13.0.json': 7,
 };
 
 it.each(readdirSync(RELEASED))('%s: every run that has changed since is listed in the corrections', (file) => {

@@ -157,6 +157,8 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'worlds/common/picture/jobSpans.ts',
     'worlds/common/explanations/processNotes.ts',
   ],
+  // A workshop's shift and a live room's presenter share it, and neither should load the other.
+  'shift-results': ['page/features/room/shiftResults.ts'],
   'on-call': ['page/features/on-call/', 'page/state/shifts.ts'],
   'entry-card': ['page/features/cards/logEntry/LogEntryCard.tsx', 'page/features/cards/logEntry/JobLogEntry.tsx'],
   ...Object.fromEntries(WORLD_IDS.map((id) => [`cards-${id}`, [toWorldPath(id, 'cards.ts')]])),

@@ -179,12 +179,15 @@ test('Why? shows the cause and a fix together, and can be lowered and raised', a
     PHONE,
   );
   await page.getByRole('button', { name: 'Why?' }).tap();
-  await expectInView(button(page, 'Try it').first());
+  const help = page.locator('[data-why] [data-explanation="help"]');
+  await button(page, 'Try it').first().waitFor();
+  await expectInView(page.locator('[data-why] [data-explanation="why"]'));
+  await expectInView(help);
   await expectInView(page.locator('[data-why] ol'));
   await button(page, 'Show the picture').tap();
   await expectBesidePicture(page.locator('[data-why]'));
   await button(page, 'Show the whole answer').tap();
-  await expectInView(button(page, 'Try it').first());
+  await expectInView(help);
   await page.locator('[data-why] ol').locator('a, button').first().tap();
   await getStageRegion(page).waitFor();
 });

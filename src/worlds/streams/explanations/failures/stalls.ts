@@ -62,7 +62,7 @@ export const uncommittedLag: StreamsFailure = {
 };
 
 const SINK_ADVICE =
-  'Give each call to the album a timeout, or let the consumer pause and keep checking in, so that it stays in the group.';
+  'Give each call to the album a timeout, or pause the partitions and keep polling, so that the consumer stays in the group.';
 
 export const blockedHandler: StreamsFailure = {
   id: 'blocked-handler',

@@ -153,7 +153,7 @@ test('a phone asks what helps while the projector plays, and only the projector 
   await phone.locator('[data-bar="cure"]').first().waitFor();
   await expectAbsent(button(phone, 'Try it'));
   await askWhy(projector);
-  await button(projector, 'Try it').first().click();
+  await projector.locator('[data-bar="cure"]', { hasText: 'backoff' }).getByRole('button', { name: 'Try it' }).click();
   await openControls(phone, 'Fix it');
   await choice(phone, 'Retries').getByText('Backoff').waitFor();
   await expectFollowing(projector, [phone]);

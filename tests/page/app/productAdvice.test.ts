@@ -86,7 +86,6 @@ const GENERAL_ADVICE: Record<Part, Exemptions> = {
     'streams/failed-record-skipped': ['Its recipe is for Kafka', 'Kafka'],
     'streams/hot-partition': ['It changes the producer’s key', 'Kinesis'],
     'streams/lease-stolen': ['It changes the app’s writes', 'Kinesis', 'Event Hubs'],
-    'streams/zombie-consumer': ['It changes the app’s writes', 'Kafka'],
     'work-queue/dead-lettered-poison': ['Its recipe is for Service Bus', 'Service Bus'],
     'work-queue/job-timeout-too-short': ['The check names the setting', 'Azure Functions'],
     'work-queue/no-workers': ['It restarts the workers', 'Celery'],

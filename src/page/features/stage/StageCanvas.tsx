@@ -113,6 +113,7 @@ function useCanvas(
     const { resolve, forget: clearStyleCache } = createStyleResolver(probe.current!);
     const client = createRendererClient(renderer, resolve);
     let sentScene: Scene | undefined;
+    let sentMicros = 0;
     let paintedScene: Scene | undefined;
     let { opened } = session.getState();
     let moves: NodeAnimation | undefined;
@@ -150,10 +151,13 @@ function useCanvas(
         client.adopt(scene);
         if (sentScene !== undefined && !prefersReducedMotion) {
           pulse(sentScene, scene);
-          seenNodes = playing && handoff.isOnCanvas() ? undefined : (seenNodes ?? sentScene.nodes);
+          // Animated, a rewind would look like a restart or an election.
+          const skipsSvgAnimation = viewMicros < sentMicros || (playing && handoff.isOnCanvas());
+          seenNodes = skipsSvgAnimation ? undefined : (seenNodes ?? sentScene.nodes);
         }
       }
       sentScene = scene;
+      sentMicros = viewMicros;
       // After a pause, the canvas must not show the end of an animation that the SVG is about to start.
       const isLeftToSvg = () => !playing && findNodeChanges(seenNodes ?? [], scene.nodes).length > 0;
       if (handoff.isOnCanvas() && paintedScene !== scene && !isLeftToSvg()) {

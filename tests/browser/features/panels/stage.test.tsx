@@ -324,6 +324,20 @@ test('while paused, a kill fades the body, and the next leader’s crown descend
   animate.mockRestore();
 });
 
+test('a rewind past a kill animates neither a restart nor an election', async () => {
+  const session = createTestSession('kill-the-leader', { script: [], stops: [] });
+  await renderStage(session, replicatedQueueStage);
+  const animate = vi.spyOn(Element.prototype, 'animate');
+  const crashed = page.getByRole('button', { name: /^Server .*crashed/ });
+  session.getState().perform({ do: 'crash', target: 'leader' });
+  await expect.poll(() => animate.mock.calls).toHaveLength(1);
+  await expect.element(crashed).toBeInTheDocument();
+  session.getState().undo();
+  await expect.element(crashed).not.toBeInTheDocument();
+  expect(animate).toHaveBeenCalledOnce();
+  animate.mockRestore();
+});
+
 test('Space does not act on a node after a mouse click', async () => {
   const session = createTestSession('kill-the-leader', { script: [], stops: [], shownWhen: undefined });
   await renderStage(session, replicatedQueueStage);

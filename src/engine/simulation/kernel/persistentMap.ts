@@ -80,9 +80,6 @@ function toBranch<K, V>(copy: (number | Node<K, V>)[], bitmap: number): Branch<K
   return copy as [number, ...Node<K, V>[]];
 }
 
-const listChildren = <K, V>(node: Branch<K, V> | Collision<K, V>): readonly Node<K, V>[] =>
-  isBranch(node) ? (node.slice(1) as Node<K, V>[]) : node.leaves;
-
 /** Creates as many branch levels as are needed to separate two nodes with different hashes. */
 function join<K, V>(a: Node<K, V>, hashA: number, b: Node<K, V>, hashB: number, shift: number): Branch<K, V> {
   const bitA = slotBit(hashA, shift);
@@ -157,11 +154,12 @@ function visit<K, V>(node: Node<K, V>, visitor: (value: V, key: K) => void): voi
 }
 
 function findMin<K, V>(node: Node<K, V>, measure: (value: V) => number, cache: WeakMap<object, number>): number {
-  if ('key' in node) return measure(node.value);
+  if (!isBranch(node))
+    return 'key' in node ? measure(node.value) : Math.min(...node.leaves.map(({ value }) => measure(value)));
   const cached = cache.get(node);
   if (cached !== undefined) return cached;
   let min = Number.POSITIVE_INFINITY;
-  for (const child of listChildren(node)) min = Math.min(min, findMin(child, measure, cache));
+  for (let i = 1; i < node.length; i += 1) min = Math.min(min, findMin(node[i] as Node<K, V>, measure, cache));
   cache.set(node, min);
   return min;
 }

@@ -76,14 +76,19 @@ function findOutages(run: DistributionEvidence): readonly Outage[] {
   if (faults.length === 0) return [];
   const ends = [...run.all('workFinished'), ...run.all('workFailed'), ...run.all('connectionFailed')];
   const endMsByCopy = new Map(ends.map((end) => [getCopyId(end.data), getEntryMs(end)]));
-  const getEndMs = (job: Entry<'jobDispatched'>) => endMsByCopy.get(getCopyId(job.data)) ?? Infinity;
+  const dispatches = run.all('jobDispatched').map((job) => ({
+    itemId: job.data.itemId,
+    worker: job.data.to,
+    sentMs: getEntryMs(job),
+    endMs: endMsByCopy.get(getCopyId(job.data)) ?? Infinity,
+  }));
   const outages = faults.map(({ fault, workers }) => {
-    const jobs = run.all('jobDispatched', ({ data }) => workers.includes(data.to));
-    const sent = jobs.filter((job) => isDuring(job, fault)).length;
+    const jobs = dispatches.filter(({ worker, sentMs }) => sentMs <= fault.toMs && workers.includes(worker));
+    const sent = jobs.filter(({ sentMs }) => sentMs >= fault.fromMs).length;
     // A reset ends its jobs at the very moment of the crash.
     const isOpen = (endMs: number) => endMs > fault.fromMs || (endMs === fault.fromMs && isProcessCrash(fault));
-    const affected = jobs.filter((job) => getEntryMs(job) <= fault.toMs && isOpen(getEndMs(job)));
-    return { fault, workers, sent, affectedJobIds: affected.map(({ data }) => data.itemId) };
+    const affected = jobs.filter(({ endMs }) => isOpen(endMs));
+    return { fault, workers, sent, affectedJobIds: affected.map(({ itemId }) => itemId) };
   });
   return outages.filter(({ affectedJobIds }) => affectedJobIds.length > 0);
 }

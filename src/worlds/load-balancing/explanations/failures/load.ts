@@ -1,6 +1,7 @@
 import { formatMs } from '#common/format/duration.ts';
 import { formatNumber } from '#common/format/format.ts';
 import { maxOf, round1, sumBy } from '#common/utils/math.ts';
+import { cacheByRun } from '#engine/failures/cacheByRun.ts';
 import { SECOND_MS } from '#engine/failures/formulas.ts';
 import { getEntryMs } from '#engine/narration/runEvents.ts';
 import type { Address } from '#engine/simulation/kernel/types.ts';
@@ -31,7 +32,7 @@ export type Phase = {
   readonly load: number;
 };
 
-export function getPhases(run: DistributionEvidence): readonly Phase[] {
+export const getPhases = cacheByRun((run: DistributionEvidence): readonly Phase[] => {
   const changes = run.all('parameterChanged', (change) => {
     return change.data.name !== 'workers' || !usesAutoscaler(run.getParametersAt(getEntryMs(change)));
   });
@@ -49,7 +50,7 @@ export function getPhases(run: DistributionEvidence): readonly Phase[] {
     const load = (share * parameters.arrivalRatePerSecond * (jobMs + handOverMs)) / SECOND_MS;
     return { fromMs, toMs, parameters, jobMs, handOverMs, load: Math.min(load, jobs.length) };
   });
-}
+});
 
 /** With a shared queue, a worker idles for a round trip between two jobs. */
 const getHandOverMs = (parameters: Params): number =>

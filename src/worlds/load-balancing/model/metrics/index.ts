@@ -12,6 +12,7 @@ import {
   type Bucket,
   closeBuckets,
   counters,
+  countQueuedAtWorkers,
   type DistributionTotals,
   distributionTotals,
   getBusyMicros,
@@ -36,7 +37,7 @@ function getValues(totals: DistributionTotals, nowMicros: Micros) {
   const { counts, waits } = totals;
   const workers = [...totals.workers].sort(([a], [b]) => compareAddresses(a, b));
   const fairness = jainFairnessIndex(workers.map(([, { given }]) => given));
-  const queuedAtWorkers = [...totals.tracker.waiting.values()].filter(({ at }) => at?.startsWith('worker')).length;
+  const queuedAtWorkers = countQueuedAtWorkers(totals);
   return [
     ...counters.getValues(counts),
     metricValue('callsPerSecond', 'Uploads per second, with retries', 'perSecond', callsPerSecond(totals), 'sliding'),

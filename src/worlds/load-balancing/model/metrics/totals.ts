@@ -149,6 +149,14 @@ export function closeBuckets(totals: DistributionTotals, atMicros: Micros): Dist
 
 export const openJobs = ({ tracker }: DistributionTotals): number => tracker.waiting.size + tracker.working.size;
 
+export function countQueuedAtWorkers({ tracker }: DistributionTotals): number {
+  let count = 0;
+  tracker.waiting.forEach(({ at }) => {
+    if (at?.startsWith('worker')) count += 1;
+  });
+  return count;
+}
+
 /** Every bucket needs the oldest waiting job, and an overloaded run has thousands of both. */
 const oldestWaitCache = new WeakMap<object, number>();
 

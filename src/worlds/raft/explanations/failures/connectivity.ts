@@ -1,3 +1,4 @@
+import { cacheByRun } from '#engine/failures/cacheByRun.ts';
 import { getEntryMs } from '#engine/narration/runEvents.ts';
 import { getActiveFaults, getNetworkRules } from '#engine/narration/timelineQueries.ts';
 import { areConnected } from '#engine/simulation/kernel/network.ts';
@@ -28,15 +29,6 @@ const getObstacleIds = (timeline: FaultTimeline): string =>
   getActiveFaults(timeline, [...UNAVAILABLE_KINDS, 'partitioned', 'linkCut'])
     .map(({ id }) => id)
     .join();
-
-/** Caches what is derived from a run, because most detectors ask for it. */
-export function cacheByRun<T, Run extends object = RaftEvidence>(derive: (run: Run) => T): (run: Run) => T {
-  const cache = new WeakMap<Run, T>();
-  return (run) => {
-    if (!cache.has(run)) cache.set(run, derive(run));
-    return cache.get(run)!;
-  };
-}
 
 const getClusterPeriods = cacheByRun((run: ClusterRun): readonly ClusterPeriod[] => {
   let timeline = NO_FAULTS;

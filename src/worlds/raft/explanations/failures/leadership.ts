@@ -1,10 +1,11 @@
 import { sumBy } from '#common/utils/math.ts';
+import { cacheByRun } from '#engine/failures/cacheByRun.ts';
 import { SILENCING_FAULTS } from '#engine/failures/faults.ts';
 import { HEADROOM } from '#engine/failures/formulas.ts';
 import { getEntryMs } from '#engine/narration/runEvents.ts';
 import { microsToMs } from '#engine/simulation/kernel/time.ts';
 import type { Address } from '#engine/simulation/kernel/types.ts';
-import { cacheByRun, getPeriodAt, getQuorumLosses, getVoters, reachesQuorum } from './connectivity.ts';
+import { getPeriodAt, getQuorumLosses, getVoters, reachesQuorum } from './connectivity.ts';
 import { getElectionMs, getLongestTimeoutMs } from './timing.ts';
 import type { RaftEvidence, RaftFault } from './types.ts';
 
@@ -23,7 +24,7 @@ export type Tenure = {
   readonly endedBy: RaftFault | undefined;
 };
 
-export const getTenures = cacheByRun((run): readonly Tenure[] => {
+export const getTenures = cacheByRun((run: RaftEvidence): readonly Tenure[] => {
   const bands = run.recorded.bands.filter(({ kind }) => kind === 'leader');
   return bands.map(({ term = 0, fromMicros, toMicros = Infinity }, index) => {
     const leader = run.last('leaderElected', ({ data, atMicros }) => data.term === term && atMicros <= fromMicros)!;
@@ -80,7 +81,7 @@ function findEndingFault(run: RaftEvidence, leader: Address, term: number, atMs:
  * The moments at which leadership failed although the servers were up and connected: a healthy leader was deposed, or a
  * server had to campaign again.
  */
-export const getSetbackTimes = cacheByRun((run): readonly number[] => {
+export const getSetbackTimes = cacheByRun((run: RaftEvidence): readonly number[] => {
   const deposals = getEndedTenures(run).flatMap(({ toMs, endedBy }) => (endedBy === undefined ? toMs : []));
   const lastCampaignMs = new Map<string, number>();
   const repeats = run.all('electionStarted').flatMap((election) => {

@@ -1,9 +1,10 @@
+import { cacheByRun } from '#engine/failures/cacheByRun.ts';
 import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
 import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { Address, Micros, TraceEntry } from '#engine/simulation/kernel/types.ts';
 import type { CallOutcome, PendingCall } from '#engine/simulation/programs/protocol.ts';
 import { listEntries } from '../../../common/programs/levelHelpers.ts';
-import { cacheByRun, getPeriodAt, getQuorumLosses, reachesQuorum } from '../../explanations/failures/connectivity.ts';
+import { getPeriodAt, getQuorumLosses, reachesQuorum } from '../../explanations/failures/connectivity.ts';
 import type { LogIndex } from '../../model/protocol/entry.ts';
 import { EMPTY_LOG, entriesFrom } from '../../model/protocol/log.ts';
 import type { RaftRun } from '../../model/types.ts';

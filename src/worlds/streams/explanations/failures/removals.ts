@@ -1,5 +1,6 @@
 import { group } from 'd3-array';
 import { formatExactMs } from '#common/format/duration.ts';
+import { cacheByRun } from '#engine/failures/cacheByRun.ts';
 import { getEntryMs } from '#engine/narration/runEvents.ts';
 import type { Address } from '#engine/simulation/kernel/types.ts';
 import { RESULT_STORE } from '../../../common/model/addresses.ts';
@@ -39,17 +40,8 @@ export type Removal = {
 
 type Explanation = Pick<Removal, 'reason' | 'fault'>;
 
-/** Several entries ask about the same run, and these answers take a pass over its trace for each removal. */
-function memoize<T>(compute: (run: StreamsEvidence) => T): (run: StreamsEvidence) => T {
-  const results = new WeakMap<StreamsEvidence, T>();
-  return (run) => {
-    if (!results.has(run)) results.set(run, compute(run));
-    return results.get(run)!;
-  };
-}
-
 /** In time order. A member that exceeds the max poll interval counts once, at that moment. */
-export const getRemovals = memoize((run): readonly Removal[] => {
+export const getRemovals = cacheByRun((run: StreamsEvidence): readonly Removal[] => {
   const timedOut = run.all('memberRemoved', ({ data }) => data.reason !== 'closed' && data.reason !== 'pollTimeout');
   return [
     ...run
@@ -132,7 +124,7 @@ export type Repeat = { readonly itemId: number } & (
 
 type Result = Entry<'effectApplied' | 'duplicateRecognised' | 'resultIgnored'>;
 
-export const getRepeats = memoize((run): readonly Repeat[] => {
+export const getRepeats = cacheByRun((run: StreamsEvidence): readonly Repeat[] => {
   const starts = group(run.all('workStarted'), ({ data }) => data.itemId);
   const results = [...run.all('effectApplied'), ...run.all('duplicateRecognised'), ...run.all('resultIgnored')];
   results.sort((a, b) => a.id - b.id);

@@ -2,6 +2,7 @@ import { formatExactMs, formatMs } from '#common/format/duration.ts';
 import { formatCounted, formatRate } from '#common/format/format.ts';
 import { maxOf, round1, sumBy } from '#common/utils/math.ts';
 import { formatProcedure } from '#engine/failures/advice.ts';
+import { cacheByRun } from '#engine/failures/cacheByRun.ts';
 import { describeDrain, estimateDrain } from '#engine/failures/drain.ts';
 import { SILENCING_FAULTS } from '#engine/failures/faults.ts';
 import { capacityFor, HEADROOM, SECOND_MS } from '#engine/failures/formulas.ts';
@@ -16,7 +17,6 @@ import {
   getHoldMs,
   getLongestJobMs,
   getPlainJobMs,
-  oncePerRun,
 } from './jobs.ts';
 import { procedures } from './procedures.ts';
 import type { WorkQueueDetection, WorkQueueEvidence, WorkQueueFailure, WorkQueueFix } from './types.ts';
@@ -54,7 +54,7 @@ function getBusyMs(run: WorkQueueEvidence, parameters: Params, size = 1): number
 }
 
 /** When each job arrived, and how much work it brought. A log's jobs have durations of their own. */
-const getArrivals = oncePerRun((run) => {
+const getArrivals = cacheByRun((run: WorkQueueEvidence) => {
   const loggedMs = new Map<number, number>();
   for (const attempt of isImported(run) ? run.attempts : [])
     loggedMs.set(attempt.jobId, (loggedMs.get(attempt.jobId) ?? 0) + getAttemptMs(run, attempt));
@@ -85,7 +85,7 @@ function findLongestQueueing(run: WorkQueueEvidence, workers?: number) {
 const getQueueingMs = (run: WorkQueueEvidence, workers?: number): number => findLongestQueueing(run, workers).waitMs;
 
 /** For each period of the settings in which jobs arrived: how many workers they keep busy (Little's law). */
-const getLoads = oncePerRun((run) => {
+const getLoads = cacheByRun((run: WorkQueueEvidence) => {
   const arrivals = getArrivals(run);
   if (isImported(run)) {
     const spanMs = Math.max(1, arrivals.at(-1)!.atMs - arrivals[0]!.atMs);

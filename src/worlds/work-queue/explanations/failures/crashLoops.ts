@@ -1,7 +1,7 @@
 import { sumBy } from '#common/utils/math.ts';
+import { cacheByRun } from '#engine/failures/cacheByRun.ts';
 import { formatProcesses, timeLink } from '#engine/narration/wording.ts';
 import { formatTimes } from './failedAttempts.ts';
-import { oncePerRun } from './jobs.ts';
 import { MIN_DELIVERIES } from './retryFixes.ts';
 import type { WorkQueueAttempt, WorkQueueEvidence } from './types.ts';
 
@@ -32,7 +32,7 @@ function findCrashLoop(run: WorkQueueEvidence, jobId: number): CrashLoop | undef
 }
 
 /** The jobs that the crashes follow. There are none if the workers crash as often without them. */
-export const getCrashLoops = oncePerRun((run): readonly CrashLoop[] => {
+export const getCrashLoops = cacheByRun((run: WorkQueueEvidence): readonly CrashLoop[] => {
   const jobIds = new Set(run.attempts.filter(endsInCrash).map(({ jobId }) => jobId));
   const loops = [...jobIds].flatMap((jobId) => findCrashLoop(run, jobId) ?? []);
   const crashCount = run.findFaults('crash', { target: 'worker' }).length;

@@ -3,6 +3,7 @@ import { formatMs } from '#common/format/duration.ts';
 import { formatCounted, formatShare } from '#common/format/format.ts';
 import { maxOf } from '#common/utils/math.ts';
 import { capitalize } from '#common/utils/text.ts';
+import { cacheByRun } from '#engine/failures/cacheByRun.ts';
 import { SILENCING_FAULTS, separates } from '#engine/failures/faults.ts';
 import { getEntryMs } from '#engine/narration/runEvents.ts';
 import { timeLink } from '#engine/narration/wording.ts';
@@ -21,7 +22,7 @@ import {
   STORE_NO_ANSWER_REASON,
 } from '../../model/protocol/worker.ts';
 import { findLoggedJob, findLoggedOutageStart, getLoggedJobs } from '../importedLog.ts';
-import { findMax, getFailureReason, oncePerRun } from './jobs.ts';
+import { findMax, getFailureReason } from './jobs.ts';
 import type { WorkQueueAttempt, WorkQueueEvidence, WorkQueueFault } from './types.ts';
 
 /* Why attempts failed: a poison message, an outage, throttling, or chance. */
@@ -31,13 +32,15 @@ const OUTAGE_RATE = { logged: 0.5, other: 0.9 };
 /** An imported job is poison if it failed at least this many times, and chance is this unlikely to have done that. */
 const LOGGED_POISON = { failures: 3, chance: 0.1 };
 
-export const getFailedAttempts = oncePerRun((run) => run.attempts.filter(({ end }) => end?.kind === 'workFailed'));
+export const getFailedAttempts = cacheByRun((run: WorkQueueEvidence) =>
+  run.attempts.filter(({ end }) => end?.kind === 'workFailed'),
+);
 
 const withReason = (run: WorkQueueEvidence, ...reasons: readonly string[]) =>
   getFailedAttempts(run).filter((attempt) => reasons.includes(getFailureReason(attempt)!));
 
 /** The ids of the jobs that can never succeed or, in a log, that no retry is shown to help. */
-export const getPoisonIds = oncePerRun((run): ReadonlySet<number> => {
+export const getPoisonIds = cacheByRun((run: WorkQueueEvidence): ReadonlySet<number> => {
   const doneIds = new Set(run.all('workFinished').map(({ data }) => data.itemId));
   // A log doesn't mark its poison messages.
   const logged = withReason(run, RECORDED_REASON);
@@ -110,7 +113,7 @@ function measureLoggedOutage(run: WorkQueueEvidence, fromMs: number, toMs: numbe
   );
 }
 
-const getLoggedAttempts = oncePerRun((run) =>
+const getLoggedAttempts = cacheByRun((run: WorkQueueEvidence) =>
   getLoggedJobs(run)
     .flatMap(({ attempts }) =>
       attempts.map(({ startMicros, workMicros, end }) => ({
@@ -147,7 +150,7 @@ function getRateOutages(run: WorkQueueEvidence): readonly Outage[] {
   });
 }
 
-const getOutages = oncePerRun((run) => [...getFaultOutages(run), ...getRateOutages(run)]);
+const getOutages = cacheByRun((run: WorkQueueEvidence) => [...getFaultOutages(run), ...getRateOutages(run)]);
 
 /** The outage that made the most attempts fail. */
 export const findOutage = (run: WorkQueueEvidence): Outage | undefined =>
@@ -174,7 +177,7 @@ function exceptOutages(run: WorkQueueEvidence, attempts: readonly WorkQueueAttem
 }
 
 /** The attempts that the photo store refused because of its rate limit. */
-export const getRateLimitedAttempts = oncePerRun((run): ReadonlySet<WorkQueueAttempt> => {
+export const getRateLimitedAttempts = cacheByRun((run: WorkQueueEvidence): ReadonlySet<WorkQueueAttempt> => {
   const calls = run.all('callArrived', ({ data }) => data.isOverRate === true);
   const callsByJob = group(calls, ({ data }) => data.itemId);
   const isOverRate = ({ jobId, address, fromMs, toMs }: WorkQueueAttempt) =>
@@ -202,7 +205,7 @@ export function getTransientFailures(run: WorkQueueEvidence): readonly WorkQueue
 }
 
 /** The share of attempts that fail by chance: the setting if that is behind them, or else as measured. */
-export const getTransientRate = oncePerRun((run): number => {
+export const getTransientRate = cacheByRun((run: WorkQueueEvidence): number => {
   const failures = getTransientFailures(run);
   if (failures.length === 0) return 0;
   const isSet = failures.every((attempt) => getFailureReason(attempt) === TRANSIENT_REASON);
@@ -211,7 +214,7 @@ export const getTransientRate = oncePerRun((run): number => {
 });
 
 /** The ids of the jobs that were dead-lettered, or deleted without a result. */
-const getGivenUpIds = oncePerRun((run): ReadonlySet<number> => {
+const getGivenUpIds = cacheByRun((run: WorkQueueEvidence): ReadonlySet<number> => {
   const ends = [...run.all('itemDeadLettered'), ...run.all('itemDeleted', ({ data }) => data.why === 'givenUp')];
   return new Set(ends.map(({ data }) => data.itemId));
 });

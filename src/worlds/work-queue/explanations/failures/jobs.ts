@@ -1,4 +1,5 @@
 import { maxOf } from '#common/utils/math.ts';
+import { cacheByRun } from '#engine/failures/cacheByRun.ts';
 import { SILENCING_FAULTS, separates } from '#engine/failures/faults.ts';
 import { timeoutFor } from '#engine/failures/formulas.ts';
 import { getEntryMs } from '#engine/narration/runEvents.ts';
@@ -11,15 +12,6 @@ import type { WorkQueueAttempt, WorkQueueEvidence, WorkQueueFault } from './type
 
 /* How long a run's jobs took, and what became of each delivery. */
 
-/** Several detectors read the same facts, so each is computed once for a run. */
-export function oncePerRun<T>(compute: (run: WorkQueueEvidence) => T): (run: WorkQueueEvidence) => T {
-  const cache = new WeakMap<WorkQueueEvidence, T>();
-  return (run) => {
-    if (!cache.has(run)) cache.set(run, compute(run));
-    return cache.get(run)!;
-  };
-}
-
 /** The longest round trip between the queue and a worker or a producer. */
 export const getQueueTripMs = ({ linkMs, linkJitterMs, diskSyncMs }: Params): number =>
   2 * (linkMs + linkJitterMs) + diskSyncMs;
@@ -31,7 +23,9 @@ export function getPlainJobMs(parameters: Params, size = 1): number {
   return processingMs * size + (dependencyConcurrency > 0 ? tripMs + dependencyMs : 0) + tripMs + diskSyncMs;
 }
 
-const getSizes = oncePerRun((run) => new Map(run.all('itemCreated').map(({ data }) => [data.itemId, data.size])));
+const getSizes = cacheByRun(
+  (run: WorkQueueEvidence) => new Map(run.all('itemCreated').map(({ data }) => [data.itemId, data.size])),
+);
 
 export const getPlainAttemptMs = (run: WorkQueueEvidence, { jobId, fromMs }: WorkQueueAttempt): number =>
   getPlainJobMs(run.getParametersAt(fromMs), getSizes(run).get(jobId));
@@ -50,7 +44,7 @@ export function getAttemptMs(run: WorkQueueEvidence, attempt: WorkQueueAttempt):
   return isWhole ? toMs - fromMs : Math.max(plainMs, toMs - fromMs);
 }
 
-export const getLongestJobMs = oncePerRun((run) =>
+export const getLongestJobMs = cacheByRun((run: WorkQueueEvidence) =>
   Math.max(getPlainJobMs(run.parameters), maxOf(run.attempts.map((attempt) => getAttemptMs(run, attempt)))),
 );
 
@@ -74,7 +68,7 @@ export type Delivery = {
 
 type DeliveryDraft = { -readonly [Field in keyof Delivery]: Delivery[Field] } & { attempts: WorkQueueAttempt[] };
 
-export const getDeliveries = oncePerRun((run): readonly Delivery[] => {
+export const getDeliveries = cacheByRun((run: WorkQueueEvidence): readonly Delivery[] => {
   const deliveries: DeliveryDraft[] = [];
   const inFlight = new Map<number, DeliveryDraft>();
   const byReceipt = new Map<string, DeliveryDraft>();
@@ -146,7 +140,7 @@ export function isWorkerGone(run: WorkQueueEvidence, delivery: Delivery): boolea
 export const getBufferedMs = (run: WorkQueueEvidence, { fromMs, toMs, attempts }: Delivery): number =>
   Math.max(0, (attempts[0]?.fromMs ?? toMs) - fromMs - getQueueTripMs(run.getParametersAt(fromMs)));
 
-const getVictimIds = oncePerRun((run): { readonly [harmId: string]: ReadonlySet<number> } => {
+const getVictimIds = cacheByRun((run: WorkQueueEvidence): { readonly [harmId: string]: ReadonlySet<number> } => {
   const toIds = (entries: readonly { readonly data: { readonly itemId: number } }[]) =>
     new Set(entries.map(({ data }) => data.itemId));
   return {

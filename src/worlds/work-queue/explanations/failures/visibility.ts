@@ -1,6 +1,7 @@
 import { formatExactMs, formatMs, formatMsPair } from '#common/format/duration.ts';
 import { formatCounted } from '#common/format/format.ts';
 import { sumBy } from '#common/utils/math.ts';
+import { cacheByRun } from '#engine/failures/cacheByRun.ts';
 import { batchSizeFor, HOUR_MS, MINUTE_MS, roundDown } from '#engine/failures/formulas.ts';
 import { DEPENDENCY } from '../../../common/model/addresses.ts';
 import type { Params } from '../../model/parameters.ts';
@@ -19,7 +20,6 @@ import {
   getQueueTripMs,
   isVictim,
   isWorkerGone,
-  oncePerRun,
   timeoutWithin,
 } from './jobs.ts';
 import type { WorkQueueEvidence, WorkQueueFailure, WorkQueueFix } from './types.ts';
@@ -52,7 +52,7 @@ type Expiry = {
 };
 
 /** The timeouts that would have run out without any fault. */
-const getExpiries = oncePerRun((run): readonly Expiry[] =>
+const getExpiries = cacheByRun((run: WorkQueueEvidence): readonly Expiry[] =>
   getDeliveries(run).flatMap((delivery): Expiry | [] => {
     if (delivery.outcome !== 'expired' || isWorkerGone(run, delivery)) return [];
     const parameters = run.getParametersAt(delivery.fromMs);

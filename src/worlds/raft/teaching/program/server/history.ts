@@ -1,6 +1,6 @@
+import { cacheByRun } from '#engine/failures/cacheByRun.ts';
 import type { Address, Micros, TraceEntry } from '#engine/simulation/kernel/types.ts';
 import type { PendingCall } from '#engine/simulation/programs/protocol.ts';
-import { cacheByRun } from '../../../explanations/failures/connectivity.ts';
 import { getMajoritySize, listServers } from '../../../model/protocol/index.ts';
 import type { RaftRun } from '../../../model/types.ts';
 import type { RpcMessage } from './runtime/serverData.ts';

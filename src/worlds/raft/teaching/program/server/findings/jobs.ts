@@ -1,6 +1,6 @@
+import { cacheByRun } from '#engine/failures/cacheByRun.ts';
 import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import { listEntries } from '../../../../../common/programs/levelHelpers.ts';
-import { cacheByRun } from '../../../../explanations/failures/connectivity.ts';
 import type { RaftRun } from '../../../../model/types.ts';
 import {
   type Call,

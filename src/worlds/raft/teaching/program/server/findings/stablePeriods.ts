@@ -1,9 +1,10 @@
+import { cacheByRun } from '#engine/failures/cacheByRun.ts';
 import { findBlockingRule } from '#engine/simulation/kernel/network.ts';
 import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import { advanceTimeline, listFaultPeriods, NO_FAULTS } from '#engine/simulation/metrics/faultTimeline.ts';
 import { listEntries } from '../../../../../common/programs/levelHelpers.ts';
-import { cacheByRun, canReach, getPeriodAt, reachesQuorum } from '../../../../explanations/failures/connectivity.ts';
+import { canReach, getPeriodAt, reachesQuorum } from '../../../../explanations/failures/connectivity.ts';
 import { listServers } from '../../../../model/protocol/index.ts';
 import type { RaftRun } from '../../../../model/types.ts';
 import { PATIENCE_MS } from '../director.ts';

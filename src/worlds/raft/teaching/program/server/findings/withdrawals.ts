@@ -1,5 +1,5 @@
+import { cacheByRun } from '#engine/failures/cacheByRun.ts';
 import { listEntries } from '../../../../../common/programs/levelHelpers.ts';
-import { cacheByRun } from '../../../../explanations/failures/connectivity.ts';
 import type { RaftRun } from '../../../../model/types.ts';
 import {
   type Call,

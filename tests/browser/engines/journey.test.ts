@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { BufferSource, EncodedPacketSink, Input, MP4 } from 'mediabunny';
 import sirv from 'sirv';
 import { afterEach, beforeEach, describe, expect, inject, onTestFinished, test } from 'vitest';
@@ -20,6 +21,8 @@ const LAPTOP = { width: 1366, height: 768 };
 const PHONE = { width: 390, height: 768 };
 /** Ten seconds of playback and one of the last frame, at 30 frames a second. */
 const CLIP_FRAMES = 330;
+/** The page takes a click on a button that has only just appeared for the second half of a double tap. */
+const READING_MS = 500;
 
 /** Runs in the page. Puts the next saved file into `window.name`, as a data URL, instead of downloading it. */
 function interceptDownload(): void {
@@ -207,6 +210,7 @@ describe.each(ENGINES.map((engine) => [engine.name, engine] as const))('%s', (_,
     await page.goto(inject('pageUrl') + writeShiftLink({ deals: [deal] }));
     await page.click('button', /^Start the shift/);
     await page.waitFor('[data-on-call="alert"] fieldset');
+    await sleep(READING_MS);
     await page.click(`[aria-keyshortcuts="${fixIndex + 1}"]`);
     await page.waitFor('[aria-live] [data-verdict="fixes"]');
     const figure = await page.evaluate(() => document.querySelector('[data-counter] b')!.textContent);

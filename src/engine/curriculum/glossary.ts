@@ -117,7 +117,7 @@ export const glossary: readonly GlossaryTerm[] = [
   {
     term: 'least outstanding requests',
     means: 'The load balancer chooses the worker with the fewest unfinished jobs.',
-    not: ['least busy first'],
+    not: ['least busy first', 'picking the least busy', 'fewest outstanding requests'],
   },
   {
     term: 'outage',
@@ -303,7 +303,11 @@ export const glossary: readonly GlossaryTerm[] = [
     means: 'Rejecting new jobs when too many are in flight, so that the others finish in time.',
   },
   { term: 'orphaned job', means: 'A job that an app has claimed, but that no app is working on any more.' },
-  { term: 'out-of-order write', means: 'A write from a former leader that arrives after a newer leader has written.' },
+  {
+    term: 'out-of-order write',
+    means: 'A write from a former leader that arrives after a newer leader has written.',
+    not: ['outdated writes?'],
+  },
   { term: 'round robin', means: 'The load balancer gives each worker a job in turn, however busy that worker is.' },
   { term: 'shared queue', means: 'Jobs wait in one queue, and a worker gets the next one only when it’s free.' },
   { term: 'stale read', means: 'A read that returns an old value, although a newer one had already been confirmed.' },

@@ -11,7 +11,7 @@ import { findCause } from '../stories/causes.ts';
 import { drawChart, type Series } from '../stories/chart.ts';
 import { openReplays } from '../stories/draftStory.ts';
 import { findFailure } from '../stories/failure.ts';
-import { getChartTitle } from '../stories/figurePhrases.ts';
+import { getFigureTitle } from '../stories/figurePhrases.ts';
 import { isLevel } from '../stories/harms.ts';
 import { getFixText } from '../stories/help.ts';
 import { getSystemSentence } from '../stories/plainWords.ts';
@@ -67,7 +67,7 @@ export function playIncident({ incidentId, seed }: Deal): PlayedIncident {
   const source = { run, times };
   const count = (meter: Outcome, own: IncidentRun): Counter => {
     const format = (of: IncidentRun) => readSeries(of, meter).map((figure) => formatOutcome(meter, figure));
-    return { title: getChartTitle(source, meter), figures: format(own), others: format(run) };
+    return { title: getFigureTitle(meter), figures: format(own), others: format(run) };
   };
   const toFigures = (series: readonly number[], meter = outcome) => ({
     series,

@@ -6,7 +6,7 @@ import { formatOutcome } from '#worlds/common/picture/outcome.ts';
 import { getBriefEvent, nameFix } from './actionPhrases.ts';
 import type { Action } from './actions.ts';
 import { helps } from './effects.ts';
-import { getChartTitle } from './figurePhrases.ts';
+import { getFigureTitle } from './figurePhrases.ts';
 import type { HarmFindings, PreventionFindings } from './findings.ts';
 import { isDowntime, isLevel, listGaps } from './harms.ts';
 import { nameCure } from './help.ts';
@@ -55,7 +55,7 @@ export function drawChart(
   const { times } = source;
   const costLines: Series[] =
     cost && hasSameUnit(cost.outcome, outcome)
-      ? [{ ...cost, kind: 'cost', label: `cost: ${getChartTitle(source, cost.outcome).toLowerCase()}` }]
+      ? [{ ...cost, kind: 'cost', label: `cost: ${getFigureTitle(cost.outcome).toLowerCase()}` }]
       : [];
   const lines = [...harmLines, ...costLines].map(({ kind, label, series, amount }) => ({
     kind,
@@ -64,7 +64,7 @@ export function drawChart(
     figure: formatOutcome(outcome, amount),
     ...(isDowntime(outcome) && { gaps: listGaps(times, series) }),
   }));
-  const title = getChartTitle(source, outcome);
+  const title = getFigureTitle(outcome);
   const events = marks.map(({ atMicros, label }) => `At ${formatMoment(atMicros)}, ${label}.`);
   const figures = lines.map(
     ({ label, figure }) => `${capitalize(label)}: ${figure}${isLevel(outcome) ? ' at the peak' : ''}.`,

@@ -12,7 +12,7 @@ import { describeFailedAttempt } from './attemptPhrases.ts';
 import { compareReplays } from './bars.ts';
 import { askWhy, type Case, traceCase } from './caseSteps.ts';
 import { drawStoryChart } from './chart.ts';
-import { getChartTitle } from './figurePhrases.ts';
+import { getFigureTitle } from './figurePhrases.ts';
 import { type Findings, investigate, isFailover, isMitigated } from './findings.ts';
 import { isLevel } from './harms.ts';
 import { describeHelp } from './help.ts';
@@ -107,7 +107,7 @@ function listSubjects(replays: Replays, findings: Findings): Story['harms'] {
     (findings.kind === 'prevention' && findings.outcome === outcome);
   return replays.run.playground.outcomes
     .filter(isSubject)
-    .map((outcome) => ({ outcomeId: outcome.id, label: getChartTitle(replays, outcome) }));
+    .map((outcome) => ({ outcomeId: outcome.id, label: getFigureTitle(outcome) }));
 }
 
 function describeSystem(replays: Replays, findings: Findings): string {

@@ -33,9 +33,6 @@ export function tellHarm({ run }: Pick<Replays, 'run'>, outcome: Outcome, amount
   return event.replace('{}', subject).replace('{were}', amount === 1 ? 'was' : 'were');
 }
 
-export const getChartTitle = ({ run }: Pick<Replays, 'run'>, outcome: Outcome): string =>
-  findHarmWords(run, outcome)?.title ?? getFigureTitle(outcome, false);
-
 /** A bare figure after one that has named the outcome. */
 export const formatOther = (outcome: Outcome, amount: number): string =>
   amount === 0 ? 'none' : formatOutcome(outcome, amount);
@@ -44,8 +41,8 @@ export const formatOther = (outcome: Outcome, amount: number): string =>
 export const describeContrast = ({ outcome, amount, other }: Difference): string =>
   `${describeHarm(outcome, amount)}${other === 0 ? '' : ` instead of ${formatOutcome(outcome, other)}`}`;
 
-/** What the bars measure: "Timeouts", "The longest wait". */
-export function getFigureTitle(outcome: Outcome, isPeak: boolean): string {
+/** What a chart or the bars measure: "Timeouts", "The longest wait". */
+export function getFigureTitle(outcome: Outcome, isPeak = false): string {
   if (isLevel(outcome) && outcome.unit) return `The longest ${outcome.noun}`;
   return `${capitalize(getOutcomeName(outcome))}${isPeak ? ' at the peak' : ''}`;
 }

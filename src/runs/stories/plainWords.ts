@@ -1,11 +1,9 @@
 import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { type ByWorld, getForWorld } from '#worlds/registry/ids.ts';
 
-/* What a first screen calls a system and its harms, for a reader who knows none of the field's terms. */
+/* How a first screen tells a system and its harms to a newcomer. A harm's only name is its meter's noun. */
 
 type HarmWords = {
-  /** The chart's title. */
-  readonly title: string;
   /** `{}` stands for "11 jobs", "only 1 job" or a duration, and `{were}` agrees with it. */
   readonly event: string;
   /** Its absence, if `event` doesn't work with "no jobs". */
@@ -29,21 +27,19 @@ type WorldWords = {
   readonly parts: { readonly [kind: string]: string };
 };
 
-const LOST = { title: 'Lost jobs', event: '{} {were} lost' };
+const LOST = { event: '{} {were} lost' };
 /** The meters count every repeat, and one job may have several. */
 const repeats = (noun: string, verb: string): HarmWords => ({
-  title: 'Duplicates',
   event: `${noun}s were ${verb} {}`,
   one: `a ${noun} was ${verb} twice`,
   none: `no ${noun} took effect twice`,
   noun: 'extra time',
 });
 const DONE_TWICE = repeats('job', 'done');
-const GIVEN_UP = { title: 'Jobs given up', event: 'workers gave up on {}', none: 'no job was given up' };
-const BACKLOG = { title: 'Unfinished jobs', event: '{} {were} unfinished', none: 'no work piled up' };
-const WAIT = { title: 'Longest wait', event: 'the longest wait reached {}', none: 'waits stayed short' };
+const GIVEN_UP = { event: 'workers gave up on {}', none: 'no job was given up' };
+const BACKLOG = { event: '{} {were} unfinished', none: 'no work piled up' };
+const WAIT = { event: 'the longest wait reached {}', none: 'waits stayed short' };
 const DOWNTIME = {
-  title: 'Time without a leader',
   event: 'there was no leader for {}',
   none: 'there was always a leader',
 };
@@ -59,7 +55,6 @@ const WORDS: ByWorld<WorldWords> = {
       deadLetters: { ...GIVEN_UP, harmIds: ['deadLettered'] },
       lost: LOST,
       submissionsFailed: {
-        title: 'Jobs that may be missing',
         event: 'the producer gave up on sending {}',
         none: 'every job got through',
       },
@@ -75,14 +70,13 @@ const WORDS: ByWorld<WorldWords> = {
     harms: {
       oldestWaitMs: { ...WAIT, harmIds: ['waitingTimeP95Ms', 'longestWaitMs', 'openJobs'] },
       gaveUp: {
-        title: 'Jobs that timed out',
         event: 'clients gave up waiting for {}',
         none: 'no client gave up waiting',
         follows: 'lost',
       },
-      failures: { title: 'Failed attempts', event: '{} failed', noun: 'attempt' },
+      failures: { event: '{} failed', noun: 'attempt' },
       lost: LOST,
-      turnedAway: { title: 'Jobs turned away', event: '{} {were} turned away', harmIds: ['refused'] },
+      turnedAway: { event: '{} {were} rejected', harmIds: ['refused'] },
       duplicates: DONE_TWICE,
     },
     setups: {
@@ -96,16 +90,14 @@ const WORDS: ByWorld<WorldWords> = {
       openJobs: BACKLOG,
       jobsLost: LOST,
       staleWritesAccepted: {
-        title: 'Outdated writes',
         event: 'a replaced leader still saved {}',
-        none: 'no outdated write was saved',
-        noun: 'outdated write',
+        none: 'no out-of-order write was saved',
+        noun: 'out-of-order write',
       },
       jobsDoneTwice: DONE_TWICE,
       // The meter also counts a leader that is cut off.
       leaderlessMs: {
         ...DOWNTIME,
-        title: 'Time without a working leader',
         event: 'there was no working leader for {}',
       },
     },
@@ -123,7 +115,6 @@ const WORDS: ByWorld<WorldWords> = {
     harms: {
       clientWaitMs: { ...WAIT, harmIds: ['oldestOpenRequestMs', 'operationLatencyP95Ms', 'leaderlessMs'] },
       readLatencyLastMs: {
-        title: 'Time for a read',
         event: 'the slowest read took {}',
         none: 'reads stayed fast',
         harmIds: ['operationLatencyP95Ms'],
@@ -131,20 +122,17 @@ const WORDS: ByWorld<WorldWords> = {
       leaderlessMs: DOWNTIME,
       jobsOpen: BACKLOG,
       operationsUnknown: {
-        title: 'Unanswered requests',
         event: '{} went unanswered',
 
         none: 'no request was given up',
         noun: 'request',
       },
       operationsFailed: {
-        title: 'Refused requests',
         event: '{} {were} refused',
         noun: 'request',
         harmIds: ['operationsUnknown', 'leaderlessMs'],
       },
       staleReads: {
-        title: 'Reads of an old value',
         event: '{} returned an old value',
         noun: 'read',
         harmIds: ['linearizable'],
@@ -153,7 +141,6 @@ const WORDS: ByWorld<WorldWords> = {
       acknowledgedLost: { ...LOST, noun: 'confirmed job', harmIds: ['noAcknowledgedJobLost'] },
       deadLetters: GIVEN_UP,
       highestTerm: {
-        title: 'Elections',
         event: 'the servers began {}',
         noun: 'new term',
         harmIds: ['elections', 'leaderChanges'],
@@ -174,9 +161,9 @@ const WORDS: ByWorld<WorldWords> = {
   },
   streams: {
     harms: {
-      lag: { ...BACKLOG, title: 'Unfinished records', noun: 'record', harmIds: ['lag', 'longestWaitMs'] },
-      deadLetters: { title: 'Records set aside', event: '{} {were} set aside', noun: 'record' },
-      lost: { ...LOST, title: 'Lost records', noun: 'record' },
+      lag: { ...BACKLOG, noun: 'record', harmIds: ['lag', 'longestWaitMs'] },
+      deadLetters: { event: '{} {were} set aside', noun: 'record' },
+      lost: { ...LOST, noun: 'record' },
       duplicates: repeats('record', 'processed'),
     },
     setups: {
@@ -195,15 +182,13 @@ const WORDS: ByWorld<WorldWords> = {
       unfinished: { ...BACKLOG, harmIds: ['overdue'] },
       duplicates: DONE_TWICE,
       lockWaitMs: {
-        title: 'Time spent waiting for locks',
         event: 'apps waited for each other for {}',
         none: 'no app waited for another',
       },
       stuckLikes: { ...WAIT, harmIds: ['stuckLikes', 'lockWaitMs'] },
-      lostUpdates: { ...LOST, title: 'Lost likes', noun: 'like' },
-      duplicateLikes: { ...repeats('like', 'counted'), title: 'Extra likes' },
+      lostUpdates: { ...LOST, noun: 'like' },
+      duplicateLikes: repeats('like', 'counted'),
       missingRows: {
-        title: 'Jobs without their upload',
         event: '{} found no upload in the database',
         none: 'every job found its upload',
       },
@@ -211,17 +196,16 @@ const WORDS: ByWorld<WorldWords> = {
     setups: {
       'sandbox-database': {
         system: 'Apps pick their jobs from one table in a database.',
-        harms: { forgotten: { title: 'Stuck jobs', event: '{} got stuck' } },
+        harms: { forgotten: { event: '{} {were} orphaned' } },
       },
       'sandbox-counter': {
         system: 'Apps count likes by adding 1 to the same number in a database.',
-        harms: { duplicates: { title: 'Extra emails', event: '{} went out', noun: 'extra email' } },
+        harms: { duplicates: { event: '{} went out', noun: 'extra email' } },
       },
       'sandbox-outbox': {
         system: 'A web app saves each upload in a database, and sends a job for it to a worker.',
         harms: {
           forgotten: {
-            title: 'Uploads without a job',
             event: '{} never got a job',
             none: 'no upload was left without a job',
             noun: 'upload',

@@ -7,7 +7,7 @@ import { getExtendedUntilMs } from '../playback/playground.ts';
 import { getBriefEvent, hitsLeader } from './actionPhrases.ts';
 import type { Action } from './actions.ts';
 import { helps } from './effects.ts';
-import { describeAmount, getChartTitle, tellHarm } from './figurePhrases.ts';
+import { describeAmount, getFigureTitle, tellHarm } from './figurePhrases.ts';
 import type { Findings } from './findings.ts';
 import { findFixAtWork } from './fixAtWork.ts';
 import { nameCure } from './help.ts';
@@ -52,7 +52,7 @@ export function planSecondAct(replays: Replays, findings: Findings): SecondAct |
   const scenario = replays.toScenario(lastMicros, ahead ?? replay);
   return {
     fixName: name,
-    title: getChartTitle(replays, outcome),
+    title: getFigureTitle(outcome),
     scenario: { ...scenario, untilMs: getExtendedUntilMs(replays.run.scenario, lastMicros) },
     steps: moments.map((moment) => {
       // The figures are known at the samples, so the picture waits for the next one.

@@ -123,7 +123,7 @@ test('on a phone, Why? explains trouble that is over, and plays its steps beside
   await button(page, 'Why\\?').tap();
   await page
     .locator('[data-lead]')
-    .getByText(/job got stuck/)
+    .getByText(/job was orphaned/)
     .waitFor();
   await button(page, 'Watch the steps').tap();
   const dialog = page.getByRole('dialog');

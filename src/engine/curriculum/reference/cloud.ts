@@ -377,7 +377,7 @@ export const sharingRules: readonly SystemDefault[] = [
   },
   {
     system: 'AWS Application Load Balancer',
-    byDefault: 'Round robin. You can choose the target with the fewest outstanding requests.',
+    byDefault: 'Round robin. You can choose least outstanding requests instead.',
     ends: 'If all targets are unhealthy, it sends requests to all of them.',
     source: 'Elastic Load Balancing, “Target groups for your Application Load Balancers”',
     preset: 'broken-worker',

@@ -10,7 +10,7 @@ const SIZING_RULE =
 
 export const loadBalancingRecipes = {
   'least-requests': {
-    title: 'Send each job to the worker with the fewest outstanding requests',
+    title: 'Route by least outstanding requests',
     blocks: [
       {
         stacks: ['azure'],

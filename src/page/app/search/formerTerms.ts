@@ -3,6 +3,7 @@ const FORMER_TERMS: readonly (readonly [former: RegExp, current: string])[] = [
   [/\bsharing the work\b/gi, 'load balancing'],
   [/\bdispatchers?\b/gi, 'load balancer'],
   [/\bleast busy(?: first)?\b/gi, 'least outstanding requests'],
+  [/\boutdated writes?\b/gi, 'out-of-order write'],
   [/\bpromises?\b/gi, 'guarantee'],
   [/\b(?:each (?:job|photo) )?takes effect once\b/gi, 'duplicates'],
   [/\bbroken files?\b/gi, 'poison message'],

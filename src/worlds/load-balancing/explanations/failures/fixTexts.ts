@@ -211,8 +211,8 @@ export const fixTexts = {
     shows: ['AddRetry', 'Retry.of'],
   },
   'least-outstanding': {
-    name: 'Send each job to the worker with the fewest outstanding requests',
-    phrase: 'Send each job to the least busy worker',
+    name: 'Route by least outstanding requests',
+    phrase: 'Pick the worker with the fewest unfinished jobs',
     term: 'least outstanding requests',
     price: 'A worker that fails fast looks idle and attracts jobs. Add a circuit breaker to skip it.',
     recipe: 'least-requests',

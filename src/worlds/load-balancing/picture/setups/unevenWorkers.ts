@@ -94,8 +94,8 @@ export const unevenWorkers: Setup<Distribution, DistributionMetricId> = {
         {
           id: 'least',
           label: 'Least outstanding requests',
-          subject: 'Picking the least busy worker',
-          purpose: 'Picking the least busy worker avoids a slow one. It can’t avoid a worker that fails fast.',
+          subject: 'Routing by least outstanding requests',
+          purpose: 'Least outstanding requests avoids a slow one. It can’t avoid a worker that fails fast.',
           values: { dispatchPolicy: 'leastBusy' },
           improves: ['gaveUp', 'oldestWaitMs'],
           worsens: ['failures'],

@@ -9,7 +9,7 @@ import { viteImportGlobPlugin } from 'rolldown/experimental';
 
 export const ROOT = join(import.meta.dirname, '..');
 
-export const LAST_RELEASE = { version: '1.12.0', commit: 'aefb95146' };
+export const LAST_RELEASE = { version: '1.13.0', commit: '350ce34d7' };
 
 /**
  * Runs git in the project, and returns its output.

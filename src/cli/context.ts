@@ -22,6 +22,7 @@ import type { Sink } from './output.ts';
 import type { ProgramOptions } from './program.ts';
 import type { ProgressLine } from './progress.ts';
 import { parseHoldOption, parseSetOption } from './settingOptions.ts';
+import { endingWithStory } from './storyEnd.ts';
 
 /** The environment for running learners' rules. */
 export type RuleHost = Omit<ProgramOptions, 'onLog' | 'onStarting' | 'earlyExitMessage'> & {
@@ -81,6 +82,7 @@ export async function loadScenarioOperand(
   context: CommandContext,
   operandName = 'SCENARIO',
   onLog: OnLog = (name, result) => printLogSummary(context.stderr, name, result),
+  keepsWholeRun = context.args.values.has('--until-ms'),
 ): Promise<Checked<LoadedScenario>> {
   const [operand, ...extraOperands] = context.args.operands;
   if (operand === undefined) {
@@ -100,10 +102,13 @@ export async function loadScenarioOperand(
   if (!link.ok) return link;
   if (link.value.notice !== undefined) context.stderr.write(`${link.value.notice}\n`);
   if (!link.value.isLog && isIncompleteReplay(link.value.scenario)) context.stderr.write(`${INCOMPLETE_REPLAY}\n`);
-  const scenario = applyOverrides(link.value.scenario, context);
-  if (!scenario.ok) return scenario;
-  const world = findWorld(context.catalogue, scenario.value.world);
+  const world = findWorld(context.catalogue, link.value.scenario.world);
   if (!world.ok) return world;
+  const scenario = applyOverrides(
+    keepsWholeRun ? link.value.scenario : endingWithStory(link.value, world.value),
+    context,
+  );
+  if (!scenario.ok) return scenario;
   const unused = describeUnusedSettings(scenario.value, world.value);
   if (unused !== undefined) context.stderr.write(`${unused}\n`);
   const keepNames = !link.value.isLog || context.args.flags.has('--keep-names');
@@ -120,7 +125,7 @@ export async function loadScenarioToShare(
   context: CommandContext,
   operandName?: string,
 ): Promise<Checked<LoadedScenario>> {
-  const loaded = await loadScenarioOperand(context, operandName);
+  const loaded = await loadScenarioOperand(context, operandName, undefined, true);
   if (!loaded.ok) return loaded;
   return accept({ ...loaded.value, scenario: toShareableScenario(loaded.value.scenario, loaded.value.keepNames) });
 }

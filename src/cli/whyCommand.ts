@@ -58,7 +58,7 @@ export const whyCommand: CliCommand = async (context) => {
   const answers = sides.value.map((side) => {
     const lead = aboutOption === undefined ? diagnosePlayground(loaded.value, side.scenario, atMicros) : undefined;
     if (lead === undefined) return findAnswer(subjects, atMicros, side.scenario, world);
-    const traced = findAnswer([{ kind: 'run', harmId: lead.harm.id }], atMicros, side.scenario, world);
+    const traced = lead.harm && findAnswer([{ kind: 'run', harmId: lead.harm.id }], atMicros, side.scenario, world);
     return { kind: 'trouble' as const, question: 'What went wrong?', steps: [], ...traced, failures: lead.failures };
   });
   const options = sides.value.map((side) => ({

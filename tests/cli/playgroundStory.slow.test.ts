@@ -27,15 +27,16 @@ it.each(BUTTONS)('in %s, the story, Why?, `why` and `fixes` agree about %s', asy
   const link = writeLink(request.scenario, { viewMs: endMs }, catalogue)!;
   const story = draftStory(request);
   const cure = story.comparison.bars.find(({ kind }) => kind === 'cure');
-  expect(story.failure).toBeDefined();
+  expect(story.failure !== undefined).toBe(story.kind !== 'outage');
 
   const asked = askStory(openLink(link));
   expect(asked).toMatchObject({ failure: story.failure, why: story.why, help: story.help });
   expect(asked.cures[0]).toEqual(cure);
 
   for (const command of ['why', 'fixes']) {
-    const { id, explanation, fixes } = await readFailure(command, link, endMs);
-    expect([id, explanation, fixes[0]?.id]).toEqual([story.failure!.id, story.why, cure?.fixId]);
+    const { id, cause, explanation, fixes } = await readFailure(command, link, endMs);
+    const why = story.failure ? explanation : cause;
+    expect([id, why, fixes[0]?.id]).toEqual([story.failure?.id ?? null, story.why, cure?.fixId]);
     if (cure === undefined) continue;
     // A fix's link is the replay that gave its figure.
     const fixed = requestLink(fixes[0].link).scenario;
@@ -49,4 +50,14 @@ it('gives health checks the values of the playground’s control', async () => {
   const { fixes } = await readFailure('fixes', '#/story?s=sandbox-uneven&r=7&do=crash:worker-2@9000&e=7', 29_000);
   expect(fixes[0]).toMatchObject({ id: 'health-checks', set: { healthCheckMs: 1_000 } });
   expect(Object.keys(fixes[0].set)).toEqual(['healthCheckMs']);
+});
+
+it.each([
+  ['story', [], 7],
+  ['story', ['--until-ms', '60s'], 35],
+  ['play', [], 35],
+])('runs a #/%s link with the options %j until it has %i dead letters', async (route, options, count) => {
+  const link = `#/${route}?s=sandbox-retries&r=3&do=set:failureProbability=0.8@7000&t=20000&e=7`;
+  const { stdout } = await runCli(['run', link, ...options]);
+  expect(JSON.parse(stdout).measures.deadLettered).toBe(count);
 });

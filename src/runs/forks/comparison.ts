@@ -19,7 +19,7 @@ export type Difference = {
   /** In the outcome's steps: negative if worse, and 0 within chance. */
   readonly gain: number;
   readonly verdict: FixVerdict;
-  /** For a `moved` harm: the one that has risen instead. */
+  /** For a `moved` harm: the one that has risen instead, or the work that is no longer done. */
   readonly movedTo?: Difference;
   /** The change is meant to improve it. */
   readonly isAim: boolean;
@@ -39,7 +39,7 @@ export type Intent = {
 
 const MIN_CLEAR_SHARE = 0.2;
 /** A shift in timing alone decides whether the last job or two finish within the period. */
-const MIN_DONE_GAP = 3;
+export const MIN_DONE_GAP = 3;
 /** A count that has fallen is no gain if this share of its jobs ended up worse off, or only later. */
 export const MIN_DISPLACED_SHARE = 0.5;
 
@@ -65,19 +65,26 @@ export function compare(
   intent: Intent,
 ): readonly Difference[] {
   const differences = outcomes.map((outcome) => compareOutcome(outcome, own, other, intent));
-  const servesNobody = differences.every(
-    ({ outcome, amount, other }) => outcome.kind !== 'done' || amount + other === 0,
-  );
+  const work = differences.filter(({ outcome }) => outcome.kind === 'done');
+  const servesNobody = work.every(({ amount, other }) => amount + other === 0);
   const isRepair = intent.chosen.length === 0;
   const mayOnlyDelayHarm = intent.chosen.some((option) => option.mayOnlyDelayHarm);
-  const moreDone = sumBy(differences, ({ outcome, amount, other }) => (outcome.kind === 'done' ? amount - other : 0));
+  const moreDone = sumBy(work, ({ amount, other }) => amount - other);
+  const hasStopped = own.hasStopped || work.every(({ amount }) => amount === 0);
+  const stuckBacklogs = outcomes.filter(
+    (outcome) => isJobBacklog(outcome) && (hasStopped || !isClearing(outcome, own)),
+  );
+  const moreUnfinished = sumBy(stuckBacklogs, (backlog) => readEnd(backlog, own) - readEnd(backlog, other));
+  const stopsWork = hasStopped && !other.hasStopped && (own.hasStopped || (!isRepair && moreDone <= -MIN_DONE_GAP));
 
   function discountIfMoot(difference: Difference): Difference {
     const { outcome, amount, other, gain } = difference;
     // If every job fails in both runs, they differ only in how soon.
     const failsAnyway = outcome.kind === 'failed' && servesNobody && amount > 0 && other > 0;
-    // A harm that is only put off gets no job done instead.
-    const isPutOff = mayOnlyDelayHarm && moreDone < MIN_CLEAR_SHARE * gain;
+    // A job isn't saved until it's done. Before that, it has only moved to the backlog.
+    const isLeftUndone =
+      countsUndoneJobs(outcome) && (own.hasStopped || (!isRepair && moreUnfinished >= MIN_DISPLACED_SHARE * gain));
+    const isPutOff = (mayOnlyDelayHarm || isLeftUndone) && moreDone < MIN_CLEAR_SHARE * gain;
     if (gain > 0 && (failsAnyway || isPutOff)) return { ...difference, gain: 0, verdict: 'postponed' };
     // Less load finishes fewer jobs, which is no loss.
     const isLessLoad = isRepair && outcome.kind === 'done';
@@ -88,10 +95,23 @@ export function compare(
   }
   const relevant = differences.map(discountIfMoot);
   return relevant.map((difference) => {
-    const movedTo = findDisplacement(difference, relevant, intent, moreDone);
+    // A system that does nothing makes no mistakes, so no figure outweighs that.
+    const isIdleGain = stopsWork && differences.some(({ outcome, gain }) => outcome === difference.outcome && gain > 0);
+    const movedTo = isIdleGain ? work[0] : findDisplacement(difference, relevant, intent, moreDone);
     return movedTo ? { ...difference, gain: 0, verdict: 'moved', movedTo } : difference;
   });
 }
+
+const isJobBacklog = ({ kind, unit }: Outcome): boolean => kind === 'waiting' && unit === undefined;
+
+const readEnd = (outcome: Outcome, { end, to }: ForkPeriod): number => readValue(outcome, end ?? to);
+
+/** Whether a backlog ends within its limit, or clearly below its peak. */
+const isClearing = (backlog: Outcome, period: ForkPeriod): boolean =>
+  readEnd(backlog, period) < Math.max(backlog.limit!, (1 - MIN_CLEAR_SHARE) * readValue(backlog, period.to));
+
+export const countsUndoneJobs = ({ kind, unit }: Outcome): boolean =>
+  (kind === 'refused' || kind === 'failed') && unit === undefined;
 
 /** Where the jobs went, if a figure is better only because they fared no better, as when they're lost instead of dead-lettered. */
 function findDisplacement(

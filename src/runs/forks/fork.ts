@@ -10,7 +10,14 @@ export type ForkSample = MetricSample & {
 };
 
 /** From a fork's start to a later moment. */
-export type ForkPeriod = { readonly from: MetricSample; readonly to: ForkSample };
+export type ForkPeriod = {
+  readonly from: MetricSample;
+  readonly to: ForkSample;
+  /** The meters at its end, if `to` has their peaks. */
+  readonly end?: MetricSample;
+  /** A look ahead has shown that its work has stopped for good. */
+  readonly hasStopped?: boolean;
+};
 
 /** A copy of the run from some moment on, which follows only `script`. */
 export function createFork(run: PlaygroundRun, fromMicros: Micros, script: readonly ScriptEntry[], maxEvents: number) {

@@ -44,7 +44,9 @@ export function listGestures(run: Run, viewMicros: Micros): readonly Gesture[] {
   for (const entry of script) {
     const before = parameters;
     if (entry.do === 'set') parameters = { ...before, [String(entry.parameter)]: entry.value! };
-    const control = playground.fixes.find((row) => setsRow(entry, row)) ?? getControl(entry);
+    const isSlid = playground.sliders.some(({ readSetting }) => readSetting?.(before) !== readSetting?.(parameters));
+    const control =
+      findRow(run, entry) ?? (isSlid ? undefined : findPressedRow(run, script, entry)) ?? getControl(entry);
     const group = groups.findLast((other) => other.control === control);
     const endsFault = group !== undefined && entry.do !== 'set' && endsBriefFault(run, groups, group, entry);
     // A *Try it* is a change of its own, however soon it follows the user's.
@@ -57,11 +59,13 @@ export function listGestures(run: Run, viewMicros: Micros): readonly Gesture[] {
   const gestures: Gesture[] = [];
   for (const { entries, before, after } of groups) {
     const hasFault = gestures.some(({ kind, isCapacity }) => kind === 'fault' && !isCapacity);
-    const meaning =
-      entries[0]!.do === 'set' ? readSetting(run, entries[0]!, before, after) : readCommand(run, entries.at(-1)!);
+    const main = entries.find((entry) => findRow(run, entry)) ?? entries[0]!;
+    const meaning = main.do === 'set' ? readSetting(run, main, before, after) : readCommand(run, entries.at(-1)!);
+    const isTried = entries[0]!.atMs === triedMs;
     // While nothing is broken, more instances are an experiment, and no repair.
-    const isExperiment = meaning?.isCapacity && !hasFault && entries[0]!.atMs !== triedMs;
-    const kind = isExperiment ? 'fault' : meaning?.kind;
+    const isExperiment = meaning?.isCapacity && !hasFault && !isTried;
+    // All of a *Try it* is a remedy, even a setting that would be a fault on its own.
+    const kind = isExperiment ? 'fault' : isTried && meaning?.kind === 'fault' ? 'fix' : meaning?.kind;
     if (kind) gestures.push({ ...meaning, kind, entries, atMicros: getEntryMicros(entries[0]!) });
   }
   gesturesByScenario.set(scenario, { count: script.length, triedMs, gestures });
@@ -69,6 +73,14 @@ export function listGestures(run: Run, viewMicros: Micros): readonly Gesture[] {
 }
 
 type Group = { readonly control: unknown; readonly entries: ScenarioEntry[]; before: Parameters; after: Parameters };
+
+const findRow = ({ playground }: Run, entry: ScenarioEntry) => playground.fixes.find((row) => setsRow(entry, row));
+
+/** The control that changed in the same press as a setting that has none. Only a press falls between whole milliseconds. */
+function findPressedRow(run: Run, script: readonly ScenarioEntry[], entry: ScenarioEntry): FixRow | undefined {
+  if (entry.do !== 'set' || Number.isInteger(entry.atMs)) return undefined;
+  return script.flatMap((other) => (other.atMs === entry.atMs && findRow(run, other)) || [])[0];
+}
 
 /** The slider or setting that an entry belongs to. Any other command stands alone. */
 function getControl(entry: ScenarioEntry): unknown {
@@ -89,13 +101,9 @@ type Meaning = Omit<Gesture, 'atMicros' | 'entries'>;
 export const isSoonAfter = ({ scenario }: Run, entries: readonly ScenarioEntry[], micros: Micros): boolean =>
   micros - getEntryMicros(entries.at(-1)!) <= viewingToMicros(scenario, SAME_CHANGE_MS);
 
-function readSetting(
-  { playground, scenario }: Run,
-  entry: ScenarioEntry,
-  before: Parameters,
-  after: Parameters,
-): Meaning | undefined {
-  const row = playground.fixes.find((candidate) => setsRow(entry, candidate));
+function readSetting(run: Run, entry: ScenarioEntry, before: Parameters, after: Parameters): Meaning | undefined {
+  const { playground, scenario } = run;
+  const row = findRow(run, entry);
   if (row !== undefined) {
     const option = readOption(row, after);
     if (option === undefined || row.appliesTo?.(after) === false) return { kind: 'fix', row };

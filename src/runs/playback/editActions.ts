@@ -9,6 +9,7 @@ import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types
 import { asSentence } from '#engine/simulation/scenarios/validation.ts';
 import {
   type EditableScenario,
+  findReplacedSettings,
   getEntryMicros,
   withActions,
   withEntriesDisabled,
@@ -256,7 +257,7 @@ export function createEditActions(core: SessionCore): EditActions {
       const next = { ...current, scenario: { ...current.scenario, script }, own, off: [] };
       if (!validate(next.scenario)) return;
       const previousRun = recording.captureRun();
-      applyEdit(withTriedMove(next, triedMicros));
+      applyEdit(withTriedMove(next, triedMicros, findReplacedSettings(current.scenario.script, script, triedMicros)));
       core.seek({ toMicros }, { previousRun, notice: PAST_CHANGED });
     },
 

@@ -1,5 +1,6 @@
 import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { Command, Micros } from '#engine/simulation/kernel/types.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
 import type { TriedMove } from '#engine/simulation/scenarios/linkFormat.ts';
 import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 
@@ -78,13 +79,35 @@ export function withActions(
 /** What remains of a *Try it* once the actions after `lastMs` are new ones. */
 function truncateTried(tried: TriedMove | undefined, lastMs: number): TriedMove | undefined {
   if (tried === undefined || lastMs < tried.atMs) return undefined;
-  return { ...tried, keptUntilMs: Math.min(tried.keptUntilMs, lastMs) };
+  const replaced = tried.replaced?.filter(({ atMs }) => atMs <= lastMs);
+  return {
+    ...tried,
+    keptUntilMs: Math.min(tried.keptUntilMs, lastMs),
+    replaced: replaced?.length ? replaced : undefined,
+  };
+}
+
+/** The changes of settings that the run without a fix from the start needs, besides the rest of the script that has it. */
+export function findReplacedSettings(
+  before: readonly ScenarioEntry[],
+  after: readonly ScenarioEntry[],
+  triedMicros: Micros,
+): TriedMove['replaced'] {
+  const kept = after.filter((entry) => getEntryMicros(entry) !== triedMicros).map(sortedJson);
+  const replaced = before.filter(
+    (entry) => entry.do === 'set' && typeof entry.value !== 'object' && !kept.includes(sortedJson(entry)),
+  );
+  return replaced.length > 0 ? replaced : undefined;
 }
 
 /** Marks the user's actions at this time as a *Try it*. */
-export function withTriedMove(state: EditableScenario, atMicros: Micros): EditableScenario {
+export function withTriedMove(
+  state: EditableScenario,
+  atMicros: Micros,
+  replaced?: TriedMove['replaced'],
+): EditableScenario {
   const lastAction = state.scenario.script.findLast((_, index) => state.own[index])!;
-  return { ...state, tried: { atMs: microsToMs(atMicros), keptUntilMs: lastAction.atMs } };
+  return { ...state, tried: { atMs: microsToMs(atMicros), keptUntilMs: lastAction.atMs, replaced } };
 }
 
 /** Disables the script entries with these indexes. They keep their positions among all entries. */

@@ -6,11 +6,12 @@ import { viewingToMicros } from '../playback/playground.ts';
 import { findNames, nameAction, nameActions, nameFix } from './actionPhrases.ts';
 import type { Action } from './actions.ts';
 import type { Attempt } from './attempts.ts';
-import { type FixEffect, helps } from './effects.ts';
+import { type FixEffect, helps, isPartial } from './effects.ts';
 import type { Cure } from './failure.ts';
 import {
   describeAmount,
   describeContrast,
+  describeEndlessWait,
   describeHarm,
   formatOther,
   getFigureTitle,
@@ -19,6 +20,7 @@ import {
 import type { Findings, HarmFindings } from './findings.ts';
 import { labelCure } from './help.ts';
 import { LEAD_IN_MS, type Replay, type Replays } from './replays.ts';
+import { hasStopped } from './stoppage.ts';
 import type { Bar, Comparison } from './story.ts';
 
 const MAX_CURES = 3;
@@ -32,6 +34,12 @@ export function listBars(replays: Replays, findings: Findings): readonly ReplayB
   if (findings.kind === 'survival') {
     const { faults, replay } = findings;
     return replay ? [actual, { kind: 'withoutFault', label: labelWithout(replays, faults), replay }] : [actual];
+  }
+  if (findings.kind === 'outage') {
+    const { actions, replay } = findings.cause;
+    return actions.length > 0
+      ? [actual, { kind: 'withoutFault', label: labelWithout(replays, actions), replay: replay! }]
+      : [actual];
   }
   if (findings.kind === 'prevention') {
     const { fixes, replay, cost, cause } = findings;
@@ -129,8 +137,15 @@ function toCureBar(replays: Replays, cure: Cure, troubleMicros: number): ReplayB
     kind: 'cure',
     label,
     fixId: fix.id,
+    isPartial: isPartial(replays, cure),
     replay,
-    note: joinSentences(`${phrase}.`, describeHiddenEffect(replays, cure), joinLabel('The cost', toldCost)),
+    note: joinSentences(
+      `${phrase}.`,
+      hasStopped(replays, replay) && 'The work stays stopped.',
+      describeHiddenEffect(replays, cure),
+      describeEndlessWait(replays, cure),
+      joinLabel('The cost', toldCost),
+    ),
     // *Try it* edits only the script.
     ...(replay.parameters === run.scenario.parameters && { trial }),
   };

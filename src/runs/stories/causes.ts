@@ -1,8 +1,9 @@
 import type { Outcome } from '#worlds/common/picture/outcome.ts';
-import { isClearlySmaller } from '../forks/comparison.ts';
+import { isClearlySmaller, MIN_DONE_GAP } from '../forks/comparison.ts';
 import type { Action } from './actions.ts';
 import { isTrouble } from './harms.ts';
-import type { Replay, Replays } from './replays.ts';
+import type { Figures, Replay, Replays } from './replays.ts';
+import { countWorkDuring, listWorkOutcomes, type Stoppage } from './stoppage.ts';
 
 /** What the replays show about a harm's cause. */
 export type Cause =
@@ -41,11 +42,16 @@ function getSuspicion({ kind, slider, row }: Action): number {
  * in for each other. So all are left out, and then put back for as long as the harm stays away.
  * `absent` are left out of every replay.
  */
-export function findCause(replays: Replays, outcome: Outcome, absent: readonly Action[] = []): CauseFindings {
+export function findCause(
+  replays: Replays,
+  outcome: Outcome,
+  absent: readonly Action[] = [],
+  measure = (replay: Replay): Pick<Figures, 'amount' | 'peakMicros'> => replays.measure(outcome, replay),
+): CauseFindings {
   const reservedCount = Math.floor(RESERVED_SHARE * replays.spareCount);
   const without = (omitted: readonly Action[]) => replays.without([...absent, ...omitted]);
-  const getAmount = (replay: Replay) => replays.measure(outcome, replay).amount;
-  const { amount, peakMicros } = replays.measure(outcome, without([])!);
+  const getAmount = (replay: Replay) => measure(replay).amount;
+  const { amount, peakMicros } = measure(without([])!);
   const earlier = replays.actions.filter((action) => action.atMicros <= peakMicros && !absent.includes(action));
 
   // A fix gets the blame only if the faults don't explain the harm.
@@ -120,6 +126,15 @@ export function findCause(replays: Replays, outcome: Outcome, absent: readonly A
     .map((action) => ({ action, replay: singles.get(action)! }));
   const kind = isAlmostNone(getAmount(replay), amount) ? 'caused' : 'raised';
   return { cause: { kind, actions: actions.toSorted((a, b) => a.atMicros - b.atMicros), replay }, shares };
+}
+
+/** The harm is the missed work, which a replay has in full if it stops too, and otherwise not at all. */
+export function findStoppageCause(replays: Replays, stoppage: Stoppage): CauseFindings {
+  const missedWork: Outcome = { ...listWorkOutcomes(replays)[0]!, kind: 'failed' };
+  return findCause(replays, missedWork, [], (replay) => {
+    const stops = (countWorkDuring(replays, replay, stoppage) ?? 0) < MIN_DONE_GAP;
+    return { amount: stops ? stoppage.missedCount : 0, peakMicros: replays.endMicros };
+  });
 }
 
 const halve = <T>(items: readonly T[]): (readonly T[])[] => [

@@ -5,9 +5,9 @@ import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { formatOutcome } from '#worlds/common/picture/outcome.ts';
 import { getBriefEvent, nameFix } from './actionPhrases.ts';
 import type { Action } from './actions.ts';
-import { helps } from './effects.ts';
+import { helps, isPartial } from './effects.ts';
 import { getFigureTitle } from './figurePhrases.ts';
-import type { HarmFindings, PreventionFindings } from './findings.ts';
+import type { Findings, SurvivalFindings } from './findings.ts';
 import { isDowntime, isLevel, listGaps } from './harms.ts';
 import { nameCure } from './help.ts';
 import type { Figures, Replays } from './replays.ts';
@@ -15,11 +15,15 @@ import type { Chart, ChartLine, ChartMark } from './story.ts';
 
 const MAX_MARKS = 3;
 
+type ChartedFindings = Exclude<Findings, SurvivalFindings>;
+
 /** The run that the chart sets beside the actual one. `fixed` is whichever of the two has the fix. */
-function findCounterpart(replays: Replays, findings: HarmFindings | PreventionFindings) {
+function findCounterpart(replays: Replays, findings: ChartedFindings) {
+  if (findings.kind === 'outage') return undefined;
   const applied = findings.kind === 'prevention' ? findings : findings.attempts.find(helps);
   if (applied) return { ...applied, fixed: replays.actual, label: 'without the fix' };
   const cure = findings.kind === 'harm' ? findings.failure?.cures.find(helps) : undefined;
+  if (cure && isPartial(replays, cure)) return undefined;
   return cure && { ...cure, fixed: cure.replay, label: `with ${nameCure(replays, cure)}` };
 }
 
@@ -27,10 +31,13 @@ function findCounterpart(replays: Replays, findings: HarmFindings | PreventionFi
 export type Series = Pick<ChartLine, 'kind' | 'label'> & Pick<Figures, 'series' | 'amount'>;
 
 /** The harm over time, beside the same run with the fix or without it. */
-export function drawStoryChart(replays: Replays, findings: HarmFindings | PreventionFindings): Chart {
+export function drawStoryChart(replays: Replays, findings: ChartedFindings): Chart {
   const { outcome } = findings;
   const lines: Series[] = [{ kind: 'actual', label: 'this run', ...replays.measure(outcome, replays.actual) }];
   const marks = listMarks(replays, findings);
+  const { actions, replay: calm } = findings.cause;
+  if (findings.kind === 'outage' && actions.length > 0)
+    lines.push({ kind: 'withoutFault', label: 'without that', ...replays.measure(outcome, calm!) });
   const counterpart = findCounterpart(replays, findings);
   if (counterpart === undefined) return drawChart(replays, outcome, lines, marks);
   const { replay, fixed, label, cost } = counterpart;
@@ -77,15 +84,15 @@ const hasSameUnit = (a: Outcome, b: Outcome): boolean =>
   a.unit === undefined && b.unit === undefined && !isLevel(a) && !isLevel(b);
 
 /** The blamed faults, the fix that helped, and the end of a fault, as far as there is room. */
-function listMarks(replays: Replays, findings: HarmFindings | PreventionFindings): readonly ChartMark[] {
+function listMarks(replays: Replays, findings: ChartedFindings): readonly ChartMark[] {
   const toMark = (kind: ChartMark['kind'], action: Action): ChartMark => ({
     kind,
     atMicros: action.atMicros,
     label: kind === 'fix' && action.row ? `${nameFix(replays, action)} came on` : getBriefEvent(replays, action),
   });
   const causes: readonly Action[] = findings.cause.actions;
-  const fixes =
-    findings.kind === 'prevention' ? findings.fixes : findings.attempts.filter(helps).map(({ action }) => action);
+  const attempts = findings.kind === 'harm' ? findings.attempts : [];
+  const fixes = findings.kind === 'prevention' ? findings.fixes : attempts.filter(helps).map(({ action }) => action);
   const repairs = findings.kind === 'harm' ? findings.repairs : [];
   const timedEnds = causes.flatMap(({ atMicros, entries }): ChartMark[] => {
     const endMicros = atMicros + msToMicros(Number(entries.at(-1)!.forMs));

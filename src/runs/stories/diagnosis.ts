@@ -5,15 +5,16 @@ import type { Diagnosis, Fix } from '#engine/narration/fix.ts';
 import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
 import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { formatOutcome } from '#worlds/common/picture/outcome.ts';
-import { describeFailure, describeStandardFix, MAX_SHOWN_FIXES } from '../analysis/fixes/diagnose.ts';
+import { describeFailure, describeStandardFix, MAX_SHOWN_FIXES, toUndiagnosed } from '../analysis/fixes/diagnose.ts';
 import type { LeadingDiagnosis } from '../analysis/fixes/findFixes.ts';
 import type { Difference } from '../forks/comparison.ts';
 import { openReplays } from './draftStory.ts';
 import { helps } from './effects.ts';
 import type { Cure, FailureFindings } from './failure.ts';
-import { describeAmount, describeHarm, joinSentences, tellHarm } from './figurePhrases.ts';
-import { investigate } from './findings.ts';
+import { describeAmount, describeEndlessWait, describeHarm, joinSentences, tellHarm } from './figurePhrases.ts';
+import { type Findings, investigate } from './findings.ts';
 import type { Replays } from './replays.ts';
+import { describeRecovery, describeStoppage, explainStoppage } from './stoppagePhrases.ts';
 import type { StoryRequest } from './storyRequest.ts';
 
 const MAX_OTHER_FAILURES = 2;
@@ -23,24 +24,34 @@ const MAX_OTHER_FAILURES = 2;
  * figure. The failures of its other harms follow. Undefined if the story names none, or can't afford its fixes.
  */
 export function diagnoseStory(request: StoryRequest): LeadingDiagnosis | undefined {
-  const examine = (outcomeId?: string) => {
+  const examine = (outcomeId: string | undefined) => {
     const replays = openReplays({ ...request, outcomeId });
     const findings = investigate(replays, outcomeId);
-    if (findings.kind !== 'harm' || findings.failure === undefined || findings.failure.untried.length > 0)
-      return undefined;
+    const failure = findings.kind === 'harm' && findings.failure?.untried.length === 0 ? findings.failure : undefined;
     return {
+      replays,
       findings,
-      harm: findings.failure.harm,
-      diagnosis: toDiagnosis(replays, findings.outcome, findings.failure),
+      harm: failure?.harm,
+      diagnosis: failure && toDiagnosis(replays, findings.outcome, failure),
     };
   };
-  const first = examine(request.outcomeId);
+  const { replays, findings, harm, diagnosis } = examine(request.outcomeId);
+  const first = findings.stoppage ? withStoppage(replays, findings, diagnosis) : diagnosis;
   if (first === undefined) return undefined;
-  const others = first.findings.otherHarms.flatMap(({ outcome }) => examine(outcome.id)?.diagnosis ?? []);
-  const byFailure = group([first.diagnosis, ...others], ({ failure }) => failure!.id);
+  const others = findings.otherHarms.flatMap(({ outcome }) => examine(outcome.id).diagnosis ?? []);
+  const byFailure = group([first, ...others], ({ failure }) => failure?.id);
+  return { harm, failures: [...byFailure.values()].map(([one]) => one!).slice(0, 1 + MAX_OTHER_FAILURES) };
+}
+
+/** Adds that the work has stopped, and what ends that. Without a named failure, that is the whole diagnosis. */
+function withStoppage(replays: Replays, { stoppage, recovery }: Findings, diagnosis: Diagnosis | undefined): Diagnosis {
+  const { world } = replays.run;
+  const reword = (text = '') => applyTerms(world, text);
+  const base = diagnosis ?? toUndiagnosed(world.id, '', reword(explainStoppage(stoppage!, recovery)));
   return {
-    harm: first.harm,
-    failures: [...byFailure.values()].map(([diagnosis]) => diagnosis!).slice(0, 1 + MAX_OTHER_FAILURES),
+    ...base,
+    harm: joinSentences(base.harm, reword(describeStoppage(replays, stoppage!)))!,
+    advice: joinSentences(reword(describeRecovery(replays, stoppage!, recovery, false)), base.advice),
   };
 }
 
@@ -92,7 +103,8 @@ const REJECTIONS: { readonly [Verdict in Cure['verdict']]?: string } = {
 };
 
 /** "2 lost jobs (was 13). But 3 rejected jobs (was 0)." */
-function describeEffect(replays: Replays, { replay, horizon, evidence, cost }: Cure): string {
+function describeEffect(replays: Replays, cure: Cure): string {
+  const { replay, horizon, evidence, cost } = cure;
   const { outcome } = evidence;
   const [amount, other] = [replay, replays.actual].map((run) => replays.measure(outcome, run).amount) as [
     number,
@@ -110,6 +122,7 @@ function describeEffect(replays: Replays, { replay, horizon, evidence, cost }: C
   return joinSentences(
     `${capitalize(change({ outcome, amount, other }))}.`,
     extras[horizon],
+    describeEndlessWait(replays, cure),
     loss && `But ${change(loss)}.`,
   )!;
 }

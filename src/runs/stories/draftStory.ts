@@ -21,6 +21,7 @@ import { getSystemSentence } from './plainWords.ts';
 import { Replays } from './replays.ts';
 import { planSecondAct } from './secondAct.ts';
 import { listSteps } from './steps.ts';
+import { findStoppage } from './stoppage.ts';
 import type { Still, Story, StoryStep } from './story.ts';
 import type { StoryRequest } from './storyRequest.ts';
 import { hasCauseOfWorst } from './subject.ts';
@@ -40,7 +41,7 @@ export function openReplays({ scenario, endMicros, isOngoing }: StoryRequest, on
 export function draftStory(request: StoryRequest, onProgress?: ProgressListener): Story {
   const replays = openReplays(request, onProgress);
   const { outcomeId, isOutcomeLoose } = request;
-  const isWorstMeant = isOutcomeLoose && hasCauseOfWorst(replays, outcomeId);
+  const isWorstMeant = isOutcomeLoose && (findStoppage(replays) !== undefined || hasCauseOfWorst(replays, outcomeId));
   return tellStory(replays, investigate(replays, isWorstMeant ? undefined : outcomeId));
 }
 
@@ -48,10 +49,11 @@ export function tellStory(replays: Replays, findings: Findings): Story {
   const { world } = replays.run;
   const example = traceExample(replays, findings);
   const steps = listSteps(replays, findings, example);
-  const { headline, emphasis, detail, why } = summarize(replays, findings);
+  const { headline, emphasis, detail, stoppage, why } = summarize(replays, findings);
   const { title, bars, note } = compareReplays(replays, findings);
   const failure = findings.kind === 'survival' ? undefined : findings.failure;
-  const chart = findings.kind !== 'survival' && failure ? drawStoryChart(replays, findings) : undefined;
+  const hasChart = findings.kind === 'outage' || (findings.kind !== 'survival' && failure !== undefined);
+  const chart = hasChart ? drawStoryChart(replays, findings) : undefined;
   // *Why?* has the run itself to try a fix on.
   const secondAct = replays.isOngoing ? undefined : planSecondAct(replays, findings);
   const reword = <Text extends string | undefined>(text: Text) => (text && applyTerms(world, text)) as Text;
@@ -65,6 +67,7 @@ export function tellStory(replays: Replays, findings: Findings): Story {
     headline: reword(headline),
     emphasis: reword(emphasis),
     detail: reword(detail),
+    stoppage: reword(stoppage),
     failure: failure && describeFailure(failure.match, replays.run),
     why: reword(why),
     help: reword(describeHelp(replays, findings)),
@@ -104,7 +107,7 @@ export function tellStory(replays: Replays, findings: Findings): Story {
 function listSubjects(replays: Replays, findings: Findings): Story['harms'] {
   const isSubject = (outcome: Outcome) =>
     findings.harms.some((harm) => harm.outcome === outcome) ||
-    (findings.kind === 'prevention' && findings.outcome === outcome);
+    ((findings.kind === 'prevention' || findings.kind === 'outage') && findings.outcome === outcome);
   return replays.run.playground.outcomes
     .filter(isSubject)
     .map((outcome) => ({ outcomeId: outcome.id, label: getFigureTitle(outcome) }));
@@ -151,7 +154,8 @@ function findStill(
 ): Still {
   const subject = steps.flatMap((step) => (step.kind === 'action' ? step.subject : [])).join(' ');
   if (findings.kind === 'survival') return { atMicros: findings.violation?.atMicros ?? replays.endMicros, subject };
-  if (findings.kind === 'harm' && isFailover(replays, findings)) return { atMicros: replays.endMicros, subject };
+  if (findings.kind === 'outage' || (findings.kind === 'harm' && isFailover(replays, findings)))
+    return { atMicros: replays.endMicros, subject };
   const { outcome } = findings;
   const { peakMicros, series, amount } = replays.measure(outcome, replays.actual);
   if (findings.kind === 'prevention') return steps.findLast(({ kind }) => kind === 'fix' || kind === 'survival')!;

@@ -1,6 +1,8 @@
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import {
   compare,
+  countsUndoneJobs,
   type Difference,
   type FixAims,
   type FixVerdict,
@@ -9,8 +11,11 @@ import {
 } from '../forks/comparison.ts';
 import { selectEffect } from '../forks/effect.ts';
 import type { ForkPeriod } from '../forks/fork.ts';
-import { isHarm, isLevel } from './harms.ts';
-import type { Replay, Replays } from './replays.ts';
+import type { MetricSample } from '../playback/metricSamples.ts';
+import { readValue } from '../playback/scoreboard.ts';
+import { isHarm, isLevel, type MeasuredHarm } from './harms.ts';
+import type { Figures, Replay, Replays } from './replays.ts';
+import { endsIdle, hasStopped } from './stoppage.ts';
 
 /**
  * Which figures of two replays are compared.
@@ -31,6 +36,10 @@ export type FixEffect = {
   readonly cost: Difference | undefined;
   /** Another harm that it has lessened. */
   readonly relief: Difference | undefined;
+  /** Within the story's period, it only postpones the harm. A later horizon shows its gain. */
+  readonly paysOffLater?: boolean;
+  /** Set if a job that it seems to save has waited through a whole look ahead, and still isn't done: its wait by then. */
+  readonly endlessWait?: MeasuredHarm | undefined;
 };
 
 /** Two replays that differ in one fix. `aims` is undefined for more capacity or a redrive. */
@@ -38,6 +47,10 @@ export type FixPair = { readonly fixed: Replay; readonly unfixed: Replay; readon
 
 export const helps = ({ verdict }: { readonly verdict: FixVerdict }): boolean =>
   verdict === 'prevented' || verdict === 'improved';
+
+/** Whether the work stays stopped with a fix, or a job that it seems to save is never done. Then it isn't shown as a cure. */
+export const isPartial = (replays: Replays, effect: FixEffect & { readonly replay: Replay }): boolean =>
+  effect.endlessWait !== undefined || hasStopped(replays, effect.replay);
 
 export const removesMost = ({ evidence }: FixEffect): boolean => 2 * evidence.amount < evidence.other;
 
@@ -66,13 +79,19 @@ export function judgeFix(replays: Replays, outcome: Outcome, pair: FixPair): Fix
   });
   function findGain(horizon: 'ahead' | 'repaired'): FixEffect | undefined {
     const evidence = findOwn(compareAt(horizon));
-    return evidence && helps(evidence) ? decide(horizon, evidence) : undefined;
+    if (evidence === undefined || !helps(evidence)) return undefined;
+    const endlessWait = countsUndoneJobs(outcome) ? findEndlessWait(replays, pair, horizon) : undefined;
+    return { ...decide(horizon, evidence), endlessWait };
   }
 
   if (total.verdict === 'worsened' || total.verdict === 'moved') return decide('total', total);
   if (helps(total) && !comesLater(replays, total, pair)) return decide('total', total);
-  // A fix that buys time pays off once the fault has ended.
-  if (total.verdict !== 'unclear') return findGain('repaired') ?? decide('total', total, 'postponed');
+  if (total.verdict !== 'unclear') {
+    // A fix that buys time pays off once its jobs are done, or else once the fault has ended.
+    const ahead = total.verdict === 'postponed' ? findGain('ahead') : undefined;
+    const later = (ahead?.endlessWait ? undefined : ahead) ?? findGain('repaired');
+    return later ? { ...later, paysOffLater: true } : decide('total', total, 'postponed');
+  }
 
   const isMeantFor = ({ isAim }: Difference) => isAim || pair.aims === undefined;
   const cleared = compareAt('end')!.filter(
@@ -99,6 +118,16 @@ function comesLater(replays: Replays, total: Difference, pair: FixPair): boolean
   return later !== undefined && -getGap(later) <= MIN_DISPLACED_SHARE * -getGap(total);
 }
 
+/** A wait that lasts from before the story's end to the end of the look ahead, but only with the fix. */
+function findEndlessWait(replays: Replays, pair: FixPair, horizon: Horizon): MeasuredHarm | undefined {
+  const [own, other] = [pair.fixed, pair.unfixed].map((replay) => toPeriod(replays, replay, horizon)!.end!);
+  const isEndless = (wait: Outcome, end: MetricSample) => msToMicros(readValue(wait, end)) >= replays.aheadMicros;
+  const outcome = replays.run.playground.outcomes.find(
+    (wait) => isLevel(wait) && wait.unit === 'ms' && isEndless(wait, own!) && !isEndless(wait, other!),
+  );
+  return outcome && { outcome, amount: readValue(outcome, own!) };
+}
+
 /** Undefined if a look ahead can't be played, or has no fault to end. */
 function compareReplays(replays: Replays, { fixed, unfixed, aims }: FixPair, horizon: Horizon) {
   const { outcomes } = replays.run.playground;
@@ -116,10 +145,17 @@ function toPeriod(replays: Replays, replay: Replay, horizon: Horizon): ForkPerio
   const ahead = horizon === 'repaired' ? replays.lookAheadRepaired(replay) : isLater && replays.lookAhead(replay);
   if (ahead === undefined) return undefined;
   const period = { opening: replay.opening, samples: [...replay.samples, ...(ahead ? ahead.samples : [])] };
-  const toSample = (read: (outcome: Outcome) => number) => ({
+  const figures = outcomes.map((outcome) => [outcome.label, replays.measure(outcome, period)] as const);
+  const toSample = (read: (meter: Figures) => number) => ({
     atMicros: replays.endMicros,
-    values: new Map(outcomes.map((outcome) => [outcome.label, read(outcome)])),
+    values: new Map(figures.map(([label, meter]) => [label, read(meter)])),
   });
-  const to = toSample((outcome) => replays.measure(outcome, period)[horizon === 'end' ? 'end' : 'amount']);
-  return { from: toSample(() => 0), to: { ...to, leftovers: new Map() } };
+  const end = toSample((meter) => meter.end);
+  const to = horizon === 'end' ? end : toSample(({ amount }) => amount);
+  return {
+    from: toSample(() => 0),
+    to: { ...to, leftovers: new Map() },
+    end,
+    hasStopped: ahead && horizon === 'repaired' ? endsIdle(replays, ahead) : hasStopped(replays, replay),
+  };
 }

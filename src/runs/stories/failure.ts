@@ -1,4 +1,7 @@
 import { sort } from 'd3-array';
+import type { Fault } from '#engine/failures/faults.ts';
+import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Micros } from '#engine/simulation/kernel/types.ts';
 import type { Harm } from '#engine/simulation/scenarios/harm.ts';
 import { offersFix } from '#engine/simulation/scenarios/services.ts';
 import type { Outcome } from '#worlds/common/picture/outcome.ts';
@@ -6,10 +9,11 @@ import { detect, detectTriggered, type Match } from '../analysis/fixes/matches.t
 import { findOnsetMs } from '../analysis/fixes/onset.ts';
 import { type ApplicableFix, listStandardFixes } from '../analysis/fixes/standardFixes.ts';
 import { getHarms, type RunSummary } from '../analysis/fixes/summary.ts';
+import { viewingToMicros } from '../playback/playground.ts';
 import type { Action } from './actions.ts';
 import type { CauseFindings } from './causes.ts';
 import { type FixEffect, helps, judgeFix, removesMost } from './effects.ts';
-import { isLevel, isTrouble } from './harms.ts';
+import { isLevel, isTrouble, respondsToCapacity } from './harms.ts';
 import { findHarmWords } from './plainWords.ts';
 import type { Replay, Replays } from './replays.ts';
 
@@ -31,17 +35,54 @@ export type FailureFindings = Suspect & {
   readonly cures: readonly Cure[];
   /** Those for which the budget had no replay. */
   readonly untried: readonly ApplicableFix[];
+  /** A fault that is over, if the backlog that it left still does the harm at the story's end. */
+  readonly trigger?: Fault | undefined;
 };
+
+/** In viewing time. Any fault's harm goes on for a moment after it. */
+const MIN_AFTERMATH_MS = 5_000;
+const LAST_SAMPLES = 5;
 
 /** Names the failure behind a harm of the actual run, and replays its standard fixes. */
 export function findFailure(replays: Replays, outcome: Outcome, causes: CauseFindings): FailureFindings | undefined {
+  const detected = listDetected(replays, outcome, causes, []);
+  const findings = selectFailure(replays, outcome, keepMain(replays, outcome, detected, causes, []));
+  const trigger = findings?.match.fault;
+  if (findings === undefined || trigger === undefined || !outlivesFault(replays, outcome, trigger)) return findings;
+  // If the system never recovers, the failure to name is the one that keeps the harm going.
+  const sustaining = isEndless(replays, outcome) ? detected.filter(({ match }) => !match.fault?.hasEnded) : [];
+  return { ...(selectFailure(replays, outcome, sustaining) ?? findings), trigger };
+}
+
+function outlivesFault(replays: Replays, outcome: Outcome, { hasEnded, toMs }: Fault): boolean {
+  const { run, actual, endMicros, times } = replays;
+  const lateMicros = msToMicros(toMs) + viewingToMicros(run.scenario, MIN_AFTERMATH_MS);
+  if (!hasEnded || lateMicros > endMicros || !respondsToCapacity(outcome)) return false;
+  const readSince = (meter: Outcome, micros: Micros) =>
+    replays.measure(meter, actual).series.filter((_, index) => times[index]! >= micros);
+  const late = readSince(outcome, lateMicros);
+  const goesOn = isLevel(outcome) ? isTrouble(outcome, late.at(-1)!) : late.at(-1)! > late[0]!;
+  const hasBacklog = (level: Outcome) =>
+    level.kind === 'waiting' && readSince(level, msToMicros(toMs)).every((figure) => isTrouble(level, figure));
+  return goesOn && run.playground.outcomes.some(hasBacklog);
+}
+
+/** Whether the harm still goes on in the last part of a look ahead. */
+function isEndless(replays: Replays, outcome: Outcome): boolean {
+  const ahead = replays.lookAhead(replays.actual);
+  if (ahead === undefined) return false;
+  const { series, end } = replays.measure(outcome, ahead);
+  return isLevel(outcome) ? isTrouble(outcome, end) : end > series.at(-LAST_SAMPLES)!;
+}
+
+function selectFailure(replays: Replays, outcome: Outcome, suspects: readonly Suspect[]): FailureFindings | undefined {
   const examined: FailureFindings[] = [];
   // A general failure's fix that only waits for the fault's end says little about the cause.
   const listProofs = ({ cures, match }: FailureFindings) =>
     cures.filter((cure) => helps(cure) && !(match.failure.isGeneral && cure.horizon === 'repaired'));
   const isAnswer = (findings: FailureFindings) =>
     listProofs(findings).length > 0 || findings.match.advice !== undefined;
-  for (const suspect of listSuspects(replays, outcome, causes, [])) {
+  for (const suspect of suspects) {
     if (suspect.match.failure.isGeneral && examined.some(isAnswer)) break;
     const findings = tryStandardFixes(replays, outcome, suspect);
     if (listProofs(findings).some(removesMost)) return findings;
@@ -64,7 +105,7 @@ export function findPreventedFailure(
   fixes: readonly Action[],
 ) {
   const fixIds = fixes.flatMap(({ option }) => option?.fixIds ?? []);
-  const suspects = listSuspects(replays, outcome, causes, fixes);
+  const suspects = keepMain(replays, outcome, listDetected(replays, outcome, causes, fixes), causes, fixes);
   return suspects.find(({ match }) => match.fixes?.some((fix) => fix && fixIds.includes(fix.id))) ?? suspects[0];
 }
 
@@ -88,24 +129,39 @@ function tryStandardFixes(replays: Replays, outcome: Outcome, suspect: Suspect):
   return { ...suspect, cures: cures.filter(isCure), untried };
 }
 
-/** The failures in the run without the `absent` actions that can account for most of the harm, the specific ones first. */
-function listSuspects(replays: Replays, outcome: Outcome, causes: CauseFindings, absent: readonly Action[]) {
-  const blamed = [...causes.cause.actions, ...causes.shares.map(({ action }) => action)];
-  const blamedTimes = blamed.flatMap(({ entries }) => entries.map(({ atMs }) => atMs));
+const listBlamed = ({ cause, shares }: CauseFindings): readonly Action[] => [
+  ...cause.actions,
+  ...shares.map(({ action }) => action),
+];
+
+/** The failures in the run without the `absent` actions, the specific ones first. */
+function listDetected(replays: Replays, outcome: Outcome, causes: CauseFindings, absent: readonly Action[]) {
+  const blamedTimes = listBlamed(causes).flatMap(({ entries }) => entries.map(({ atMs }) => atMs));
   const suspects = listHarmsIn(replays, outcome, replays.without(absent)!).flatMap((baseline): Suspect[] => {
     const onsetMs = findOnsetMs(baseline);
     const triggers = baseline.run.scenario.script.filter(({ atMs }) => blamedTimes.includes(atMs));
     return detectTriggered(baseline, triggers, onsetMs).map((match) => ({ ...baseline, match, onsetMs }));
   });
-  if (suspects.length === 0) return [];
-  const reductions = listReductions(replays, outcome, blamed, absent);
-  if (reductions === undefined) return [];
-  const survivors = reductions.map((replay) => listHarmsIn(replays, outcome, replay).flatMap((harm) => detect(harm)));
   const isFirst = (suspect: Suspect) =>
     suspect === suspects.find(({ match }) => match.failure === suspect.match.failure);
+  return sort(suspects.filter(isFirst), ({ match }) => match.failure.isGeneral === true);
+}
+
+/** The suspects that can account for most of the harm. */
+function keepMain(
+  replays: Replays,
+  outcome: Outcome,
+  suspects: readonly Suspect[],
+  causes: CauseFindings,
+  absent: readonly Action[],
+): readonly Suspect[] {
+  if (suspects.length === 0) return [];
+  const reductions = listReductions(replays, outcome, listBlamed(causes), absent);
+  if (reductions === undefined) return [];
+  const survivors = reductions.map((replay) => listHarmsIn(replays, outcome, replay).flatMap((harm) => detect(harm)));
   const survives = ({ match }: Suspect) =>
     survivors.every((matches) => matches.some(({ failure }) => failure === match.failure));
-  return sort(suspects.filter(isFirst).filter(survives), ({ match }) => match.failure.isGeneral === true);
+  return suspects.filter(survives);
 }
 
 /** The catalogue's harms that a meter stands for, in a replay up to where the meter shows them. */

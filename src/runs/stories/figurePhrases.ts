@@ -4,6 +4,7 @@ import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { formatOutcome } from '#worlds/common/picture/outcome.ts';
 import type { Difference } from '../forks/comparison.ts';
 import { describeFigure, getOutcomeName } from '../playback/scoreboard.ts';
+import type { FixEffect } from './effects.ts';
 import { isHarm, isLevel } from './harms.ts';
 import { findHarmWords } from './plainWords.ts';
 import type { Replays } from './replays.ts';
@@ -31,6 +32,16 @@ export function tellHarm({ run }: Pick<Replays, 'run'>, outcome: Outcome, amount
   const [usual, small] = isBacklog ? ['up to ', 'at most '] : ['', 'only '];
   const subject = amount === 0 ? `no ${noun}s` : `${isSmall ? small : usual}${figure}`;
   return event.replace('{}', subject).replace('{were}', amount === 1 ? 'was' : 'were');
+}
+
+/** What becomes of a job that a fix only seems to save. */
+export function describeEndlessWait({ run }: Pick<Replays, 'run'>, { endlessWait }: FixEffect): string | undefined {
+  if (endlessWait === undefined) return undefined;
+  const isPoisoned = run.scenario.script.some(({ parameter }) => parameter === 'poisonItems');
+  const wait = formatOutcome(endlessWait.outcome, endlessWait.amount);
+  return isPoisoned
+    ? `But a bad job can never succeed, so it was still being tried after ${wait}.`
+    : `But a job still wasn’t done after ${wait}.`;
 }
 
 /** A bare figure after one that has named the outcome. */

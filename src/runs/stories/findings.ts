@@ -6,7 +6,7 @@ import { isClearlySmaller } from '../forks/comparison.ts';
 import { WEIGHTS } from '../playback/scoreboard.ts';
 import type { Action } from './actions.ts';
 import { type Attempt, listAttempts, listRepairsThatMatter } from './attempts.ts';
-import { type Cause, type CauseFindings, findCause, listBystanders } from './causes.ts';
+import { type Cause, type CauseFindings, findCause, findStoppageCause, listBystanders } from './causes.ts';
 import { helps, removesMost } from './effects.ts';
 import { type FailureFindings, findFailure, findPreventedFailure, type Suspect } from './failure.ts';
 import {
@@ -19,7 +19,9 @@ import {
   type MeasuredHarm,
   selectOtherHarms,
 } from './harms.ts';
+import { findRecovery, type Recovery } from './recovery.ts';
 import type { LookAhead, Replay, Replays } from './replays.ts';
+import { findStoppage, hasStopped, listWorkOutcomes, type Stoppage } from './stoppage.ts';
 import { type Prevention, selectSubject } from './subject.ts';
 
 type Common = {
@@ -33,6 +35,10 @@ type Common = {
   readonly otherCause?: Cause | undefined;
   /** A violated guarantee that no meter shows. */
   readonly violation?: RecordedViolation | undefined;
+  /** Set if the work has stopped, whatever the story is about. */
+  readonly stoppage?: Stoppage | undefined;
+  /** What ends that, unless the story's own fix does. */
+  readonly recovery?: Recovery | undefined;
 };
 
 export type HarmFindings = Common &
@@ -66,21 +72,44 @@ export type SurvivalFindings = Common & {
   readonly harmAhead: Outcome | undefined;
 };
 
+/** The work has stopped, and no harm with a named failure shows that. `outcome` counts the work done. */
+export type OutageFindings = Common &
+  CauseFindings & {
+    readonly kind: 'outage';
+    readonly stoppage: Stoppage;
+    readonly failure?: undefined;
+    /** A counted harm of the same cause, which the recovery doesn't undo. */
+    readonly damage: HarmFindings | undefined;
+  };
+
 /** Everything that a story may claim, as typed facts. Each rests on a replay that it holds. */
-export type Findings = HarmFindings | PreventionFindings | SurvivalFindings;
+export type Findings = HarmFindings | OutageFindings | PreventionFindings | SurvivalFindings;
 
 /** The search for a second harm's cause needs this many spare replays. */
 const MIN_SPARE_COUNT = 30;
 
 /** `outcomeId` is the meter that *Why?* or an author asks about. It's the subject if it has or would have had trouble. */
 export function investigate(replays: Replays, outcomeId?: string): Findings {
-  const findings = investigateSubject(replays, outcomeId);
-  return { ...findings, violation: findViolation(replays, findings), otherCause: findOtherCause(replays, findings) };
+  const stoppage = findStoppage(replays);
+  const findings = investigateSubject(replays, outcomeId, stoppage);
+  return {
+    ...findings,
+    ...(stoppage && { stoppage, recovery: needsRecovery(replays, findings) ? findRecovery(replays) : undefined }),
+    violation: findViolation(replays, findings),
+    otherCause: findOtherCause(replays, findings),
+  };
+}
+
+/** Whether the work stays stopped, even with the fix that the story recommends. */
+function needsRecovery(replays: Replays, findings: Findings): boolean {
+  const isRecommending = findings.kind === 'harm' && !findings.attempts.some(helps);
+  const cure = isRecommending ? findings.failure?.cures.find(helps) : undefined;
+  return hasStopped(replays, cure?.replay ?? replays.actual);
 }
 
 /** Whether the run's own fix has ended a counted harm, and spared it most of its cases. */
-export function isMitigated({ outcome, attempts: [attempt], continues }: HarmFindings): boolean {
-  if (attempt === undefined || isLevel(outcome) || continues !== false) return false;
+export function isMitigated({ outcome, attempts: [attempt], continues, stoppage }: HarmFindings): boolean {
+  if (attempt === undefined || stoppage || isLevel(outcome) || continues !== false) return false;
   return attempt.horizon === 'total' && helps(attempt) && removesMost(attempt);
 }
 
@@ -90,10 +119,46 @@ export function isFailover(replays: Replays, { outcome, hasRecovered, failure, v
   return listGaps(replays.times, replays.measure(outcome, replays.actual).series).length === 1;
 }
 
-function investigateSubject(replays: Replays, outcomeId: string | undefined): Findings {
+function investigateSubject(replays: Replays, outcomeId: string | undefined, stoppage: Stoppage | undefined): Findings {
   const { harms, prevention } = selectSubject(replays, outcomeId);
+  const isAsked = outcomeId !== undefined && (prevention ?? harms[0])?.outcome.id === outcomeId;
+  if (stoppage && stoppage.sinceMicros < replays.endMicros && !isAsked)
+    return investigateStoppage(replays, stoppage, harms);
   if (prevention) return investigatePrevention(replays, prevention, harms);
   return harms.length > 0 ? investigateHarm(replays, harms) : investigateSurvival(replays);
+}
+
+/** Stopped work outranks every harm. But a harm that grows with it may have a named failure, which then says why. */
+function investigateStoppage(replays: Replays, stoppage: Stoppage, harms: readonly MeasuredHarm[]): Findings {
+  const isSymptom = harms[0] !== undefined && growsDuring(replays, harms[0].outcome, stoppage);
+  const symptom = isSymptom ? investigateHarm(replays, harms) : undefined;
+  // Work that only trickles has no outage to explain.
+  const isTrickle = stoppage.resumesMicros !== undefined && stoppage.outage === undefined;
+  if (symptom && (symptom.failure || isTrickle)) return symptom;
+
+  const outcome = listWorkOutcomes(replays)[0]!;
+  const causes = findStoppageCause(replays, stoppage);
+  const blamed: readonly Action[] = causes.cause.actions;
+  const counts = harms.filter((harm) => !isLevel(harm.outcome) && !growsDuring(replays, harm.outcome, stoppage));
+  const damage = counts.length > 0 ? investigateHarm(replays, counts) : undefined;
+  return {
+    kind: 'outage',
+    outcome,
+    harms,
+    otherHarms: selectOtherHarms(replays, harms, outcome),
+    ...causes,
+    stoppage,
+    damage: damage?.cause.actions.some((action) => blamed.includes(action)) ? damage : undefined,
+  };
+}
+
+/** Whether a harm still grows in the second half of the stretch without work. */
+function growsDuring(replays: Replays, outcome: Outcome, { sinceMicros, untilMicros }: Stoppage): boolean {
+  const { actual } = replays;
+  const all = [...actual.samples, ...(replays.lookAhead(actual)?.samples ?? [])];
+  const samples = all.filter(({ atMicros }) => 2 * atMicros >= sinceMicros + untilMicros && atMicros <= untilMicros);
+  const { series, end } = replays.measure(outcome, { opening: actual.opening, samples });
+  return end > series[0]!;
 }
 
 /** Each step spends some of the budget, so they come in the order of their importance. */
@@ -136,7 +201,7 @@ function investigateSurvival(replays: Replays): SurvivalFindings {
   const { run, actions, actual } = replays;
   const faults = actions.filter(({ kind }) => kind === 'fault');
   const replay = faults.length > 0 ? replays.without(faults) : undefined;
-  const done = run.playground.outcomes.filter(({ kind }) => kind === 'done');
+  const done = listWorkOutcomes(replays);
   const getAmount = (outcome: Outcome, of: Replay) => replays.measure(outcome, of).amount;
   const slowed =
     replay && done.find((work) => isClearlySmaller(work, getAmount(work, actual), getAmount(work, replay)));

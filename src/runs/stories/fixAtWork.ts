@@ -14,7 +14,7 @@ const MAX_COST = 8_000;
 
 /** How the run's own fix has helped. If it has prevented the harm, the steps with which *Why?* leads up to that come first. */
 export function traceFixAtWork(replays: Replays, findings: Findings): readonly StoryStep[] {
-  if (findings.kind === 'survival') return [];
+  if (findings.kind === 'survival' || findings.kind === 'outage') return [];
   const fix = findings.kind === 'harm' ? findings.attempts.find(helps) : { ...findings, action: findings.fixes[0]! };
   // A redrive's own step already says what it does.
   const found =

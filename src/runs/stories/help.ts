@@ -10,16 +10,37 @@ import type { Difference } from '../forks/comparison.ts';
 import { nameFix, nameSetting } from './actionPhrases.ts';
 import { type Action, findReplacement } from './actions.ts';
 import type { Attempt } from './attempts.ts';
-import { helps } from './effects.ts';
+import { type FixEffect, helps } from './effects.ts';
 import type { Cure, Suspect } from './failure.ts';
-import { describeAmount, joinSentences, nameHarm, tellHarm } from './figurePhrases.ts';
-import { type Findings, type HarmFindings, isFailover } from './findings.ts';
+import { describeAmount, describeEndlessWait, joinSentences, nameHarm, tellHarm } from './figurePhrases.ts';
+import { type Findings, type HarmFindings, isFailover, type OutageFindings } from './findings.ts';
 import { isLevel, isTrouble } from './harms.ts';
 import type { Replays } from './replays.ts';
+import { describeRecovery } from './stoppagePhrases.ts';
 
 /* The first screen's *What helps*: what the fix does, its usual name, its measured result and its cost. */
 
 export function describeHelp(replays: Replays, findings: Findings): string | undefined {
+  const { kind, stoppage, recovery } = findings;
+  const hasFix =
+    kind === 'prevention' ||
+    (kind === 'harm' && [...findings.attempts, ...(findings.failure?.cures ?? [])].some(helps));
+  const resumption = stoppage && describeRecovery(replays, stoppage, recovery, kind === 'outage' || !hasFix);
+  if (kind === 'outage') return joinSentences(resumption, findings.damage && describeDamage(replays, findings.damage));
+  // A failure's advice would only repeat the recovery in general terms.
+  return recovery
+    ? joinSentences(resumption, hasFix && describeFixes(replays, findings))
+    : describeFixes(replays, findings);
+}
+
+/** The fix for what an outage has left behind. It's no cure on its own, so it has no figure. */
+function describeDamage(replays: Replays, { outcome, failure }: HarmFindings): string | undefined {
+  const cure = failure?.cures.find(helps);
+  const harm = nameHarm(outcome, replays.measure(outcome, replays.actual).amount);
+  return cure && `For ${harm}, you need a fix as well: ${uncapitalize(introduce(getFixText(replays, cure.fix.id)))}`;
+}
+
+function describeFixes(replays: Replays, findings: Exclude<Findings, OutageFindings>): string | undefined {
   if (findings.kind === 'survival') return undefined;
   if (findings.kind === 'prevention') {
     const { outcome, amount, fixes, failure, cost } = findings;
@@ -82,8 +103,8 @@ function describeAttempt(replays: Replays, { outcome, failure }: HarmFindings, a
   const results = {
     total: `Without that, ${tellHarm(replays, outcome, evidence.other)}.`,
     end: describeEnd(replays, evidence),
-    ahead: describeAhead(replays, evidence),
-    repaired: describeRepaired(replays, evidence),
+    ahead: describeLater(replays, attempt),
+    repaired: describeLater(replays, attempt),
   };
   return joinSentences(introduceApplied(replays, [action], failure), results[horizon], describeCost(replays, cost))!;
 }
@@ -95,18 +116,21 @@ function describeCure(replays: Replays, cure: Cure): string {
 }
 
 /** The figure is always that of the story's period. One from beyond it is an extra. */
-function describeResult(replays: Replays, { replay, horizon, evidence }: Cure): string {
+function describeResult(replays: Replays, cure: Cure): string {
+  const { replay, horizon, evidence } = cure;
   const { outcome } = evidence;
+  // Its figure for the story's period looks good only because the jobs are still waiting.
+  if (cure.paysOffLater)
+    return `At first, that only postpones ${nameHarm(outcome, evidence.other)}. ${describeLater(replays, cure)}`;
   const { amount, end } = replays.measure(outcome, replay);
   const stillGrows = isLevel(outcome) && isTrouble(outcome, end) && end === amount;
-  const isSmall = !stillGrows && (horizon === 'total' || horizon === 'repaired');
+  const isSmall = !stillGrows && horizon === 'total';
   const result = `With that, ${tellHarm(replays, outcome, amount, isSmall)}`;
   const isNormal = isLevel(outcome) && amount > 0 && !isTrouble(outcome, amount);
   if (horizon === 'total' && stillGrows) return `${result}, so it isn’t enough on its own.`;
   if (horizon === 'total') return `${result}${isNormal ? ', which is normal' : ''}.`;
   if (horizon === 'end') return `${result} too. ${describeEnd(replays, evidence)}`;
-  const extra = (horizon === 'ahead' ? describeAhead : describeRepaired)(replays, evidence);
-  return `${result} during this run. ${extra}`;
+  return `${result} during this run. ${describeLater(replays, cure)}`;
 }
 
 const contrast = (replays: Replays, { outcome, amount, other }: Difference): string =>
@@ -117,11 +141,10 @@ const contrast = (replays: Replays, { outcome, amount, other }: Difference): str
 const describeEnd = ({ isOngoing }: Replays, { outcome, amount, other }: Difference): string =>
   `The run ${isOngoing ? 'now has' : 'ends with'} ${describeAmount(outcome, amount)} instead of ${formatOutcome(outcome, other)}.`;
 
-const describeAhead = (replays: Replays, evidence: Difference): string =>
-  `In a longer replay, ${contrast(replays, evidence)}.`;
-
-const describeRepaired = (replays: Replays, evidence: Difference): string =>
-  `In a longer replay in which the fault ends, ${contrast(replays, evidence)}.`;
+function describeLater(replays: Replays, effect: FixEffect): string {
+  const replay = effect.horizon === 'repaired' ? 'a longer replay in which the fault ends' : 'a longer replay';
+  return joinSentences(`In ${replay}, ${contrast(replays, effect.evidence)}.`, describeEndlessWait(replays, effect))!;
+}
 
 function describeCost(replays: Replays, cost: Difference | undefined): string | undefined {
   if (cost === undefined) return undefined;
@@ -150,8 +173,10 @@ function describeWithoutCure(replays: Replays, { outcome, failure }: HarmFinding
 function describeFalseCure(replays: Replays, outcome: Outcome, { fix, evidence }: Cure): string {
   const { name, phrase = name } = getFixText(replays, fix.id);
   const { movedTo } = evidence;
-  const result = movedTo
-    ? `then ${tellHarm(replays, movedTo.outcome, movedTo.amount)} instead`
-    : `that only postponed ${nameHarm(outcome, evidence.other)}`;
+  const instead = movedTo && `then ${tellHarm(replays, movedTo.outcome, movedTo.amount)} instead`;
+  const result =
+    movedTo?.outcome.kind === 'done'
+      ? 'then the work stopped'
+      : (instead ?? `that only postponed ${nameHarm(outcome, evidence.other)}`);
   return `No usual fix helped here. We tried to ${uncapitalize(phrase)}, but ${result}.`;
 }

@@ -27,6 +27,8 @@ type WorldWords = {
   readonly parts: { readonly [kind: string]: string };
 };
 
+const DONE = { event: '{} {were} done' };
+const ANSWERED = { event: '{} {were} answered', noun: 'request' };
 const LOST = { event: '{} {were} lost' };
 /** The meters count every repeat, and one job may have several. */
 const repeats = (noun: string, verb: string): HarmWords => ({
@@ -50,6 +52,7 @@ const ALBUM_SYSTEM = 'Workers do jobs, and save each result in the album.';
 const WORDS: ByWorld<WorldWords> = {
   'work-queue': {
     harms: {
+      completions: DONE,
       open: { ...BACKLOG, harmIds: ['open', 'timeInSystemP95Ms'] },
       ageOfOldestMs: { ...WAIT, harmIds: ['timeInSystemP95Ms', 'open'] },
       deadLetters: { ...GIVEN_UP, harmIds: ['deadLettered'] },
@@ -68,6 +71,7 @@ const WORDS: ByWorld<WorldWords> = {
   },
   distribution: {
     harms: {
+      inTime: { event: '{} {were} done in time' },
       oldestWaitMs: { ...WAIT, harmIds: ['waitingTimeP95Ms', 'longestWaitMs', 'openJobs'] },
       gaveUp: {
         event: 'clients gave up waiting for {}',
@@ -87,6 +91,7 @@ const WORDS: ByWorld<WorldWords> = {
   },
   'leader-election': {
     harms: {
+      completions: DONE,
       openJobs: BACKLOG,
       jobsLost: LOST,
       staleWritesAccepted: {
@@ -113,6 +118,9 @@ const WORDS: ByWorld<WorldWords> = {
   },
   'replicated-queue': {
     harms: {
+      operationsOk: ANSWERED,
+      'answered:client-1': ANSWERED,
+      jobsDone: DONE,
       clientWaitMs: { ...WAIT, harmIds: ['oldestOpenRequestMs', 'operationLatencyP95Ms', 'leaderlessMs'] },
       readLatencyLastMs: {
         event: 'the slowest read took {}',
@@ -161,6 +169,7 @@ const WORDS: ByWorld<WorldWords> = {
   },
   streams: {
     harms: {
+      completions: { event: '{} {were} processed', noun: 'record' },
       lag: { ...BACKLOG, noun: 'record', harmIds: ['lag', 'longestWaitMs'] },
       deadLetters: { event: '{} {were} set aside', noun: 'record' },
       lost: { ...LOST, noun: 'record' },
@@ -179,6 +188,8 @@ const WORDS: ByWorld<WorldWords> = {
   },
   'shared-state': {
     harms: {
+      jobsDone: DONE,
+      likesCounted: { event: '{} {were} counted', noun: 'like' },
       unfinished: { ...BACKLOG, harmIds: ['overdue'] },
       duplicates: DONE_TWICE,
       lockWaitMs: {

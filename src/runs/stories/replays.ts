@@ -19,7 +19,7 @@ import { type RunSummary, summarizeRun } from '../analysis/fixes/summary.ts';
 import { recordRunCached } from '../analysis/recordRunCached.ts';
 import { CommandTranslator } from '../forks/counterfactual/commandTranslator.ts';
 import type { Run } from '../forks/gestures.ts';
-import { listMoves } from '../forks/help/moves.ts';
+import { listMoves, type Move } from '../forks/help/moves.ts';
 import { getSampleMicros } from '../playback/alarms.ts';
 import { getEntryMicros } from '../playback/editableScenario.ts';
 import { withLogReplayEnded } from '../playback/logReplay.ts';
@@ -207,14 +207,19 @@ export class Replays {
     if (this.recoveries.has(replay)) return this.recoveries.get(replay);
     const simulation = this.simulate(Number.POSITIVE_INFINITY, replay.parameters);
     simulation.restore(replay.last);
-    const atMs = microsToMs(this.endMicros + 1);
-    const repairs = listMoves(this.run, simulation.view, replay.parameters)
-      .filter(({ kind, fault }) => kind === 'repair' && fault !== undefined)
-      .flatMap(({ commands }) => commands.map((command) => ({ atMs, ...command })));
-    const ahead =
-      repairs.length > 0 ? this.playAhead({ ...replay, script: [...replay.script, ...repairs] }) : undefined;
+    const repairs = listMoves(this.run, simulation.view, replay.parameters).filter(
+      ({ kind, fault }) => kind === 'repair' && fault !== undefined,
+    );
+    const ahead = repairs.length > 0 ? this.lookAheadAfter(replay, repairs) : undefined;
     this.recoveries.set(replay, ahead);
     return ahead;
+  }
+
+  /** Like `lookAhead`, but with some moves at the story's end. */
+  lookAheadAfter(replay: Replay, moves: readonly Move[]): LookAhead | undefined {
+    const atMs = microsToMs(this.endMicros + 1);
+    const entries = moves.flatMap(({ commands }) => commands.map((command) => ({ atMs, ...command })));
+    return this.playAhead({ ...replay, script: [...replay.script, ...entries] });
   }
 
   private playAhead({ opening, last, parameters, script }: Replay): LookAhead | undefined {

@@ -7,7 +7,7 @@ import { getExtendedUntilMs } from '../playback/playground.ts';
 import { getBriefEvent, hitsLeader } from './actionPhrases.ts';
 import type { Action } from './actions.ts';
 import { helps } from './effects.ts';
-import { describeAmount, getFigureTitle, tellHarm } from './figurePhrases.ts';
+import { describeAmount, describeEndlessWait, getFigureTitle, joinSentences, tellHarm } from './figurePhrases.ts';
 import type { Findings } from './findings.ts';
 import { findFixAtWork } from './fixAtWork.ts';
 import { nameCure } from './help.ts';
@@ -43,11 +43,12 @@ export function planSecondAct(replays: Replays, findings: Findings): SecondAct |
   const result =
     horizon === 'end' ? `the run had ${describeAmount(outcome, end)}` : tellHarm(replays, outcome, amount, isSmaller);
   const faultEnd = `${capitalize(timeLink({ atMicros: endMicros }))}, we end the fault in both runs.`;
+  const ending = `By the end, ${timeLink({ atMicros: lastMicros })}, ${result}.`;
   const moments: Moment[] = [
     { ...opening, text: `Here’s the same run with ${name}. ${opening.text}`.trim() },
     ...(atWork ? [atWork.step] : []),
     ...(horizon === 'repaired' ? [{ atMicros: endMicros, subject: '', text: faultEnd }] : []),
-    { atMicros: lastMicros, subject: '', text: `By the end, ${timeLink({ atMicros: lastMicros })}, ${result}.` },
+    { atMicros: lastMicros, subject: '', text: joinSentences(ending, describeEndlessWait(replays, cure))! },
   ];
   const scenario = replays.toScenario(lastMicros, ahead ?? replay);
   return {

@@ -9,10 +9,11 @@ import { describeAction, findLeader, findTimedEnd } from './actionPhrases.ts';
 import { type Action, findReplacement } from './actions.ts';
 import { askAtMeter, type Case } from './caseSteps.ts';
 import { describeAmount, describeHarm, joinSentences, nameHarm, nameTrouble } from './figurePhrases.ts';
-import type { Findings, HarmFindings, PreventionFindings } from './findings.ts';
+import type { Findings, HarmFindings, OutageFindings, PreventionFindings } from './findings.ts';
 import { traceFixAtWork } from './fixAtWork.ts';
 import { isLevel, isTrouble } from './harms.ts';
 import type { Replays } from './replays.ts';
+import { hasStopped } from './stoppage.ts';
 import type { StoryStep } from './story.ts';
 import { explainSurvival } from './survival.ts';
 
@@ -45,6 +46,7 @@ export function listSteps(replays: Replays, findings: Findings, example: Case | 
     findings.faults.length > 0 &&
     !findings.isSlowed &&
     !findings.harmAhead &&
+    !findings.stoppage &&
     !findings.violation;
   const survival = isUnharmed ? explainSurvival(replays, findings) : undefined;
   const steps: StoryStep[] = [
@@ -54,6 +56,7 @@ export function listSteps(replays: Replays, findings: Findings, example: Case | 
     ...ends.map(({ atMicros, text }): StoryStep => ({ kind: 'action', text, subject: plainText(text), atMicros })),
     ...atWork,
     ...(findings.kind === 'prevention' && atWork.length === 0 ? [getPreventedStep(replays, findings)] : []),
+    ...(findings.kind === 'outage' ? [getStoppageStep(replays, findings)] : []),
     ...(survival ? [{ kind: 'survival' as const, ...survival }] : []),
   ].sort((a, b) => a.atMicros - b.atMicros);
   if (steps.length === 0) steps.push(getOpeningStep(replays));
@@ -101,6 +104,14 @@ function describeFix(replays: Replays, action: Action, findings: Findings): stri
   const next = findReplacement(replays.actions, action);
   const sequel = next ? `It changed again ${timeLink(next)}.` : purpose && getFirstSentence(purpose);
   return joinSentences(describeAction(replays, action), sequel)!;
+}
+
+function getStoppageStep(replays: Replays, { outcome, stoppage, cause }: OutageFindings): StoryStep {
+  const done = describeAmount(outcome, replays.measure(outcome, replays.actual).amount);
+  // The last job may be done some time before the fault.
+  const atMicros = Math.max(stoppage.sinceMicros, cause.actions.at(-1)?.atMicros ?? 0);
+  const text = `${capitalize(timeLink({ atMicros }))}, the run had ${done}, and no more followed.`;
+  return { kind: 'case', text, subject: '', atMicros };
 }
 
 /** The moment at which the run without the fix goes wrong. */
@@ -189,6 +200,8 @@ function getEnding(replays: Replays, findings: Findings): StoryStep {
 /** The forecast, which names its period. */
 function describeOutlook(replays: Replays, findings: Findings): string | undefined {
   const period = `the next ${formatMoment(replays.aheadMicros)}`;
+  if (findings.kind === 'outage' && hasStopped(replays, replays.actual))
+    return `If nothing changes, no work would get done in ${period}.`;
   if (findings.kind === 'harm') return describeHarmOutlook(replays, findings, period);
   const harm = findings.kind === 'survival' ? findings.harmAhead : undefined;
   return harm && `If nothing changes, ${period} would bring ${nameTrouble(harm)}.`;

@@ -30,6 +30,8 @@ export type Bar = {
   readonly amount: number;
   readonly figure: string;
   readonly note?: string | undefined;
+  /** Some work is never done with this cure, so it isn't green. */
+  readonly isPartial?: boolean;
   /** For a cure: its id in the world's catalogue. */
   readonly fixId?: string;
   readonly trial?: FixTrial;
@@ -44,7 +46,7 @@ export type Comparison = {
 
 export type ChartLine = {
   /** A `cost` is another harm, in the run with the fix. */
-  readonly kind: 'actual' | 'withFix' | 'withoutFix' | 'cost';
+  readonly kind: 'actual' | 'withFix' | 'withoutFix' | 'withoutFault' | 'cost';
   readonly label: string;
   /** At the chart's `times`. */
   readonly values: readonly number[];
@@ -83,7 +85,18 @@ export type SecondAct = {
 
 /** A story as plain data, so that a worker can draft it. */
 export type Story = {
-  readonly kind: 'harm' | 'mitigation' | 'violation' | 'prevention' | 'failover' | 'slowdown' | 'survival' | 'calm';
+  readonly kind:
+    | 'harm'
+    | 'outage'
+    | 'mitigation'
+    | 'violation'
+    | 'prevention'
+    | 'failover'
+    | 'slowdown'
+    | 'survival'
+    | 'calm';
+  /** The sentence in `detail` that says that the work has stopped. An `outage` says so in its headline instead. */
+  readonly stoppage: string | undefined;
   /** The meter that the story is about. */
   readonly outcomeId: string;
   readonly headline: string;
@@ -119,7 +132,8 @@ export type Story = {
   readonly actions: readonly string[];
 };
 
-export const isUnharmed = ({ kind }: Story): boolean => kind === 'prevention' || kind === 'survival' || kind === 'calm';
+export const isUnharmed = ({ kind, stoppage }: Story): boolean =>
+  stoppage === undefined && (kind === 'prevention' || kind === 'survival' || kind === 'calm');
 
 export const isGoodNews = (story: Story): boolean =>
   isUnharmed(story) || story.kind === 'failover' || story.kind === 'mitigation';

@@ -1,5 +1,7 @@
 import { formatMoment } from '#common/format/clock.ts';
+import { formatMs } from '#common/format/duration.ts';
 import { capitalize } from '#common/utils/text.ts';
+import { plainText } from '#engine/narration/wording.ts';
 import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
 import { toKernelScript } from '#engine/simulation/scenarios/scenario.ts';
 import { formatOutcome } from '#worlds/common/picture/outcome.ts';
@@ -13,11 +15,13 @@ import {
   type HarmFindings,
   isFailover,
   isMitigated,
+  type OutageFindings,
   type PreventionFindings,
   type SurvivalFindings,
 } from './findings.ts';
 import { getSeverity, isDowntime, isEcho, isGrave, isTrouble, type MeasuredHarm } from './harms.ts';
 import type { Replays } from './replays.ts';
+import { describeStoppage, explainStoppage, tellStoppage } from './stoppagePhrases.ts';
 import type { Story } from './story.ts';
 import { explainSurvival } from './survival.ts';
 
@@ -27,7 +31,25 @@ type Summary = Pick<Story, 'headline' | 'emphasis' | 'detail' | 'why'>;
 const MIN_TOLD_SEVERITY_SHARE = 0.5;
 
 /** It claims no more than the findings hold. */
-export function summarize(replays: Replays, findings: Findings): Summary {
+export function summarize(replays: Replays, findings: Findings): Summary & Pick<Story, 'stoppage'> {
+  if (findings.kind === 'outage') return { ...summarizeOutage(replays, findings), stoppage: undefined };
+  const summary = summarizeSubject(replays, findings);
+  const stoppage = findings.stoppage && describeStoppage(replays, findings.stoppage);
+  return { ...summary, stoppage, detail: joinSentences(stoppage, summary.detail) };
+}
+
+function summarizeOutage(replays: Replays, findings: OutageFindings): Summary {
+  const { cause, stoppage, recovery } = findings;
+  const emphasis = tellStoppage(replays, stoppage, cause.actions.at(-1));
+  return {
+    headline: writeHeadline(replays, cause.actions, 'and', emphasis),
+    emphasis: cause.actions.length > 0 ? emphasis : capitalize(emphasis),
+    detail: describeOtherHarms(replays, findings, undefined),
+    why: explainStoppage(stoppage, recovery),
+  };
+}
+
+function summarizeSubject(replays: Replays, findings: Exclude<Findings, OutageFindings>): Summary {
   const { violation } = findings;
   if (findings.kind === 'survival' && violation) {
     const emphasis = `violated the guarantee “${violation.title}”`;
@@ -57,7 +79,7 @@ function writeHeadline(
 function summarizeHarm(replays: Replays, findings: HarmFindings): Summary {
   const { outcome, cause, failure, hasRecovered, violation } = findings;
   const { amount } = replays.measure(outcome, replays.actual);
-  const why = failure?.match.explanation;
+  const why = joinSentences(describeAftermath(replays, findings), failure?.match.explanation);
   if (isFailover(replays, findings)) {
     const duration = formatOutcome(outcome, amount);
     const isElected = cause.actions.length === 1 && hitsLeader(replays, cause.actions[0]!);
@@ -87,6 +109,14 @@ function summarizeHarm(replays: Replays, findings: HarmFindings): Summary {
   };
 }
 
+/** A fault that is over can't explain by itself why the harm goes on. */
+function describeAftermath(replays: Replays, { failure }: HarmFindings): string | undefined {
+  if (failure?.trigger === undefined) return undefined;
+  const { text, durationMs } = failure.trigger;
+  const state = replays.isOngoing ? 'still hasn’t cleared' : 'hadn’t cleared when the run ended';
+  return `${capitalize(plainText(text))} lasted only ${formatMs(durationMs)}, but it left a backlog that ${state}.`;
+}
+
 /** A duration alone would sound as if it were over. */
 function describeLastingGap(replays: Replays, { outcome }: HarmFindings): string | undefined {
   const { series } = replays.measure(outcome, replays.actual);
@@ -95,9 +125,12 @@ function describeLastingGap(replays: Replays, { outcome }: HarmFindings): string
 }
 
 /** A reader who knows of a crash would miss it. */
-function describeBystander(replays: Replays, { cause, bystanders, otherCause }: HarmFindings): string | undefined {
+function describeBystander(
+  replays: Replays,
+  { cause, bystanders, otherCause, stoppage }: HarmFindings,
+): string | undefined {
   const crashes = bystanders.filter(({ entries }) => entries.at(-1)!.do === 'crash');
-  if (cause.kind !== 'caused' || otherCause || crashes.length !== 1) return undefined;
+  if (cause.kind !== 'caused' || otherCause || stoppage || crashes.length !== 1) return undefined;
   return `${capitalize(getBriefEvent(replays, crashes[0]!))} too, but that hardly changed the result.`;
 }
 
@@ -134,7 +167,7 @@ function describeOtherHarms(replays: Replays, findings: Findings, told: Measured
     .map(tell);
   return joinSentences(
     caused && `Separately, ${events!.join(', ')}, and ${tell(caused)}.`,
-    rest.length > 0 && `${told ? 'Also' : 'Still'}, ${rest.join(', and ')}.`,
+    rest.length > 0 && `${findings.kind === 'prevention' ? 'Still' : 'Also'}, ${rest.join(', and ')}.`,
   );
 }
 
@@ -151,7 +184,7 @@ function summarizePrevention(replays: Replays, findings: PreventionFindings): Su
 }
 
 function summarizeSurvival(replays: Replays, findings: SurvivalFindings): Summary {
-  const { outcome, faults, replay, isSlowed, harmAhead } = findings;
+  const { outcome, faults, replay, isSlowed, harmAhead, stoppage } = findings;
   const done = describeAmount(outcome, replays.measure(outcome, replays.actual).amount);
   const warning =
     harmAhead &&
@@ -163,16 +196,16 @@ function summarizeSurvival(replays: Replays, findings: SurvivalFindings): Summar
       detail: joinSentences(`It had ${done}.`, warning),
       why: undefined,
     };
-  const why = explainSurvival(replays, findings)?.text;
+  const why = stoppage ? explainStoppage(stoppage, findings.recovery) : explainSurvival(replays, findings)?.text;
   if (isSlowed) {
     const other = formatOther(outcome, replays.measure(outcome, replay!).amount);
     return {
       headline: writeHeadline(replays, faults, 'and', `the run had ${done} instead of ${other}`),
       emphasis: done,
-      detail: joinSentences('Nothing has failed so far.', warning),
+      detail: joinSentences(!stoppage && 'Nothing has failed so far.', warning),
       why,
     };
   }
-  const emphasis = harmAhead ? 'the system has coped so far' : 'the system kept working';
+  const emphasis = harmAhead || stoppage ? 'the system has coped so far' : 'the system kept working';
   return { headline: writeHeadline(replays, faults, 'but', emphasis), emphasis, detail: warning, why };
 }

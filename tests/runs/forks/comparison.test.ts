@@ -171,3 +171,13 @@ it.each<[string, Values]>([
   const { cost } = selectEffect(compare(OUTCOMES, endingAt({ refused: 40 }), endingAt(without), OTHER));
   expect(describeGap(cost!)).toBe(expected);
 });
+
+it.each<[string, Values, Values, Intent, string]>([
+  ['a job that only moves to the backlog', { backlog: 15 }, { backlog: 14, lost: 1 }, AIMED, 'postponed'],
+  ['a job that gets done', { done: 21, backlog: 15 }, { backlog: 14, lost: 1 }, AIMED, 'prevented'],
+  ['no loss, because no work is done', { done: 0 }, { lost: 9 }, AIMED, 'moved'],
+  ['no duplicate, because no work is done', { done: 0 }, { twice: 9 }, OTHER, 'moved'],
+])('the verdict on %s', (_, own, without, intent, verdict) => {
+  const differences = compare(OUTCOMES, endingAt(own), endingAt(without), intent);
+  expect(differences.find(({ isAim }) => isAim)!.verdict).toBe(verdict);
+});

@@ -104,9 +104,8 @@ describe('a move', () => {
     ['improves the asked harm', OTHER_FIX, {}, LOSING],
     ['only serves more', OTHER_FIX, { lost: 90, done: 40 }, LOSING],
     ['is the fix for a failure, at any price', fix('lost'), { twice: 99 }, LOSING],
-    ['costs as much as it gains', fix('refused'), { backlog: 40 }, REFUSING],
+    ['costs as much as it gains', fix('refused'), { done: 22, backlog: 40 }, REFUSING],
     ['is a repair that serves more, at any price', REPAIR, { done: 40, twice: 99 }, LOSING],
-    ['saves the work in an outage', fix('refused'), IDLE, ask(REFUSED, { done: 0, refused: 11 })],
     ['leaves an idle system without trouble', REPAIR, { done: 0 }, LOSING],
     ['adds capacity for a backlog', CAPACITY, {}, QUEUEING],
     ['adds capacity for an overload', CAPACITY, {}, OVERLOADED],
@@ -150,6 +149,7 @@ describe('a move', () => {
       { late: 90 },
       ask(LATE, { late: 90, moved: 9 }),
     ],
+    ['only keeps the jobs waiting in an outage', fix('refused'), IDLE, ask(REFUSED, { done: 0, refused: 11 })],
     ['has only an internal gain', OTHER_FIX, { late: 9 }, ask(LOST, { moved: 9, late: 9 })],
   ])('does not help if it %s', (_, made, values, baseline) => {
     expect(helps(offer(made, values, baseline), baseline)).toBe(false);

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { expect, it } from 'vitest';
 import { splitTimeLinks } from '#engine/narration/wording.ts';
 import { writeLink } from '#engine/simulation/scenarios/link.ts';
@@ -5,20 +6,22 @@ import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import { getHarms, summarizeRun } from '#runs/analysis/fixes/summary.ts';
 import { toEvidence } from '#runs/analysis/fixes/toEvidence.ts';
 import { startRun } from '#runs/analysis/run.ts';
+import { countsUndoneJobs } from '#runs/forks/comparison.ts';
 import { viewingToMicros } from '#runs/playback/playground.ts';
 import { getOpeningMicros, readFigure, takeSample } from '#runs/playback/scoreboard.ts';
 import { listBars } from '#runs/stories/bars.ts';
 import { openReplays, tellStory } from '#runs/stories/draftStory.ts';
-import { helps } from '#runs/stories/effects.ts';
+import { type FixEffect, helps, isPartial } from '#runs/stories/effects.ts';
 import type { FailureFindings } from '#runs/stories/failure.ts';
-import { investigate } from '#runs/stories/findings.ts';
+import { type Findings, investigate } from '#runs/stories/findings.ts';
 import type { Replay, Replays } from '#runs/stories/replays.ts';
+import { isGoodNews, type Story } from '#runs/stories/story.ts';
 import type { StoryRequest } from '#runs/stories/storyRequest.ts';
 import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { formatOutcome } from '#worlds/common/picture/outcome.ts';
 import { catalogue } from '#worlds/registry/library.ts';
 import { SETUP_IDS } from '../../support/playground/driver.ts';
-import { requestRandomRun } from './support.ts';
+import { listKindOutages, requestLink, requestRandomRun } from './support.ts';
 
 const SEEDS = [1, 2, 3, 4, 5, 6];
 const MAX_SEARCHED_FAULTS = 3;
@@ -99,6 +102,8 @@ function checkStory(request: StoryRequest): void {
     expect(atMicros).toBeLessThanOrEqual(request.endMicros);
   expect(JSON.stringify(story)).not.toMatch(/undefined|NaN|\{[a-z]+\}/);
 
+  checkStoppage(replays, findings, story);
+  if (findings.kind === 'outage') return;
   if (findings.kind === 'survival') {
     const felt = outcomes.filter((harm) => harm.describe && !['done', 'internal'].includes(harm.kind));
     for (const harm of felt) expect(actual(harm).amount).toBeLessThan(harm.limit ?? 1);
@@ -134,20 +139,70 @@ function checkStory(request: StoryRequest): void {
     else if (verdict !== 'unclear') expect(withFix).toBeLessThanOrEqual(0.8 * withoutFix!);
     if (verdict === 'prevented') expect(withFix).toBeLessThan(limit);
     if ('isLate' in fix && fix.isLate) expect(withFix).toBe(withoutFix);
+    if (helps(fix) && countsUndoneJobs(outcome)) checkSavedJobs(replays, fix, pair);
     if (cost) expect([cost.amount, cost.other]).toEqual(measure(cost.outcome, 'amount'));
   }
 
   expect(story.why !== undefined).toBe(findings.failure !== undefined);
-  if (findings.failure) checkExplanation(replays, outcome, findings.failure);
+  // A failure that keeps a harm going needs the fault that set it off.
+  if (findings.failure && !findings.failure.trigger) checkExplanation(replays, outcome, findings.failure);
   if (story.chart) expect(story.chart.lines[0]!.values).toEqual(own.figures);
   const cure = cures.find(helps);
   if (cure && story.secondAct) {
-    expect(story.chart!.lines[1]!.values).toEqual(afresh(cure.replay)(outcome).figures);
+    if (isPartial(replays, cure)) expect(story.chart!.lines).toHaveLength(1);
+    else expect(story.chart!.lines[1]!.values).toEqual(afresh(cure.replay)(outcome).figures);
     const { scenario, steps } = story.secondAct;
     const key = ({ total: 'amount', end: 'end', ahead: 'final', repaired: 'final' } as const)[cure.horizon];
     expect(steps.at(-1)!.figure).toBe(formatOutcome(outcome, replayAfresh(replays, scenario)(outcome)[key]));
     expect(steps.map(({ atMicros }) => atMicros)).toEqual(steps.map(({ atMicros }) => atMicros).sort((a, b) => a - b));
   }
+}
+
+/** The work done at each sample, and at each of the 30 seconds after the story's end. */
+function countWork(replays: Replays, replay: Pick<Replay, 'parameters' | 'script'>) {
+  const meters = replays.run.playground.outcomes
+    .filter(({ kind }) => kind === 'done')
+    .map(replayAfresh(replays, replay));
+  const add = (key: 'figures' | 'ahead') =>
+    meters[0]![key].map((_, index) => sum(meters, (meter) => meter[key][index]));
+  return { figures: add('figures'), ahead: add('ahead') };
+}
+
+/** A run whose work has stopped says so on its first screen, and no other run does. */
+function checkStoppage(replays: Replays, { stoppage, recovery }: Findings, story: Story): void {
+  const { run, actual, actions, times, endMicros } = replays;
+  const own = countWork(replays, run.scenario);
+  const ordinary = actions.filter(({ kind }) => kind === 'ordinary').flatMap(({ entries }) => entries);
+  const calm = countWork(replays, { ...run.scenario, script: ordinary });
+  const start = times.findLastIndex((micros) => micros <= endMicros - viewingToMicros(run.scenario, 10_000));
+  const isIdle = start >= 0 && own.figures.at(-1) === own.figures[start];
+  const wasIdle = isIdle && calm.figures.at(-1)! - calm.figures[start]! >= 5;
+  const staysIdle = own.ahead.at(-1) === own.figures.at(-1) && calm.ahead.at(-1)! - calm.figures.at(-1)! >= 5;
+  if (wasIdle || staysIdle) expect(stoppage, 'stopped work is noticed').toBeDefined();
+  expect(story.kind === 'outage' || story.stoppage !== undefined).toBe(stoppage !== undefined);
+  if (stoppage === undefined) return;
+  expect(isGoodNews(story)).toBe(false);
+  if (story.stoppage) expect(story.detail).toContain(story.stoppage);
+  if (stoppage.sinceMicros < endMicros)
+    expect(own.figures[times.indexOf(stoppage.sinceMicros)]).toBe(own.figures.at(-1));
+  if (recovery === undefined) return;
+  const repaired = countWork(replays, replays.lookAheadAfter(actual, recovery.moves)!);
+  expect(repaired.ahead.at(-1)! - own.figures.at(-1)!).toBe(recovery.doneCount);
+  expect(recovery.doneCount).toBeGreaterThan(own.ahead.at(-1)! - own.figures.at(-1)!);
+}
+
+/** No story calls a job saved that is never done: with the fix, work goes on, and no job waits for ever without a word. */
+function checkSavedJobs(replays: Replays, { horizon, endlessWait }: FixEffect, pair: readonly Replay[]): void {
+  const [fixed, unfixed] = pair.map((replay) => (horizon === 'repaired' ? replays.lookAheadRepaired(replay)! : replay));
+  const [own, other] = [countWork(replays, fixed!), countWork(replays, unfixed!)];
+  const hasStopped = own.ahead.at(-1) === own.ahead[9];
+  if (hasStopped)
+    expect(own.ahead.at(-1), 'a stopped run has saved only what it has done').toBeGreaterThan(other.ahead.at(-1)!);
+  if (horizon === 'total' || horizon === 'end') return;
+  const waits = replays.run.playground.outcomes.filter(({ unit, limit }) => unit === 'ms' && limit !== undefined);
+  const waitsForEver = (replay: typeof fixed) =>
+    waits.some((wait) => 1_000 * replayAfresh(replays, replay!)(wait).ahead.at(-1)! >= replays.aheadMicros);
+  expect(endlessWait !== undefined).toBe(waitsForEver(fixed) && !waitsForEver(unfixed));
 }
 
 /**
@@ -201,6 +256,18 @@ it.each(SETUP_IDS.flatMap((id) => SEEDS.map((seed) => [id, seed] as const)))(
   'in %s with seed %i, each figure and claim holds in independent replays',
   (id, seed) => checkRun(requestRandomRun(id, seed, seed + 1)),
 );
+
+// Random actions rarely stop a whole system, so each setup also loses every process of one kind.
+it.each(SETUP_IDS.flatMap((id) => listKindOutages(id)))(
+  'in %s, a run without any %s gets a true story',
+  (_, __, request) => checkRun(request),
+);
+
+it.each([
+  'database&r=7&do=crash:app-1@12750.001&t=23865.94',
+  'stream&r=956&do=crash:consumer-2@10700.001,crash:broker@17700.002&t=31700',
+  'retries&r=900&do=set:failureProbability=0.6@9000.001,set:poisonItems=27@18000.002,set:workers=8@26000.003&t=40000',
+])('%s gets a true story', (keys) => checkRun(requestLink(`#/story?s=sandbox-${keys}&e=7`)));
 
 it.each(['sandbox-overload', 'sandbox-leader', 'sandbox-reads'])(
   'in %s, ten minutes with fifty actions get a true story',

@@ -84,7 +84,7 @@ it.each<[keyof typeof SHARED_LINKS, object]>([
   ['late-session', { amount: 2, attempt: { isLate: true, amount: 2 } }],
   ['two-workers', { amount: 89, claim: 'caused', causes: ['workers'], attempt: { verdict: 'unclear', amount: 89 } }],
   ['lossy-election', { outcome: 'jobsDoneTwice', amount: 18, others: { openJobs: 49 } }],
-  ['outbox', { outcome: 'forgotten', amount: 1, causes: ['crash'], cures: [{ id: 'outbox', amount: 0 }] }],
+  ['outbox', { kind: 'outage', causes: ['crash'], others: { forgotten: 1 } }],
   ['many-workers', { outcome: 'gaveUp', amount: 17, causes: ['crash', 'slow'], others: { lost: 11 } }],
   ['many-raft-faults', { outcome: 'operationsUnknown', amount: 70, shares: { messageLossProbability: 37 } }],
   ['frozen-worker', { amount: 15, causes: ['pause'] }],

@@ -29,3 +29,17 @@ export function requestRandomRun(setupId: string, seed: number, actionCount: num
   player.wait(5 + 10 * random());
   return toStoryRequest(player.state.scenario, microsToMs(player.state.viewMicros));
 }
+
+/** For each kind of process that a user can kill, the run in which all of them crash. */
+export function listKindOutages(setupId: string) {
+  const { state, playground } = new PlaygroundDriver(getPlaygroundPreset(setupId)).wait(2);
+  const { view } = state.frame;
+  const kinds = Map.groupBy(view.addresses(), (address) => view.process(address)!.kind);
+  const atMs = microsToMs(state.viewMicros);
+  return [...kinds]
+    .filter(([kind]) => !playground.externalKinds.includes(kind))
+    .map(([kind, addresses]) => {
+      const script = addresses.map((target) => ({ atMs, do: 'crash', target }));
+      return [setupId, kind, toStoryRequest({ ...state.scenario, script })] as const;
+    });
+}

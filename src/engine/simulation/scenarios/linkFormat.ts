@@ -8,7 +8,7 @@ import { isCorrected } from './migrations/corrections.ts';
 import { isTracker, normaliseLink } from './normaliseLink.ts';
 import { MAX_SEED } from './scriptValidation.ts';
 import { STAGE_VIEWS, type StageView } from './stageView.ts';
-import type { Checked, Scenario, SideName, World } from './types.ts';
+import type { Checked, Scenario, ScenarioEntry, SideName, World } from './types.ts';
 import {
   accept,
   describeValue,
@@ -26,7 +26,12 @@ export const MAX_LINK_LENGTH = 20_000;
 const THEMES = ['light', 'dark', 'projector'] as const;
 
 /** When *Try it* acted, and up to when the later actions are older than it, as they are after a fix from the start. */
-export type TriedMove = { readonly atMs: number; readonly keptUntilMs: number };
+export type TriedMove = {
+  readonly atMs: number;
+  readonly keptUntilMs: number;
+  /** The changes of settings that a fix from the start has taken out of the script. Never empty. */
+  readonly replaced?: readonly ScenarioEntry[] | undefined;
+};
 
 /** A link's view state: playhead, card, selection, stage view, sides of a comparison, open panel and theme. */
 export type LinkView = {
@@ -80,7 +85,7 @@ export function linkClass(characters: number): LinkClass {
 }
 
 const RUN_KEYS = ['s', 'vs', 'r', 'until', 'set', 'do'] as const;
-const NEWER_KEYS = ['side', 'both', 'tried', 'dare', 'card', 'event', 'ran', 'why'] as const;
+const NEWER_KEYS = ['side', 'both', 'tried', 'was', 'dare', 'card', 'event', 'ran', 'why'] as const;
 const VIEW_KEYS = ['t', 'sel', 'view', ...NEWER_KEYS, 'p', 'theme', 'ui'] as const;
 const KEYS: readonly string[] = [...RUN_KEYS, ...VIEW_KEYS, 'e', 'd'];
 
@@ -265,6 +270,13 @@ export const refuseMissingScenario = () => refuse('s', `the link does not name a
 export const MS_PATTERN = /^[0-9]{1,10}(?:\.[0-9]{1,3})?$/;
 const ID_PATTERN = /^[A-Za-z][A-Za-z0-9-]{0,39}$/;
 
+function readReplacedSetting(text: string): ScenarioEntry | undefined {
+  const [, parameter, value = '', time = ''] = /^(\w+):([\w.-]+)@(.+)$/.exec(text) ?? [];
+  const isLiteral = /^(true|false|-?(0|[1-9]\d*)(\.\d+)?)$/.test(value);
+  if (parameter === undefined || !MS_PATTERN.test(time)) return undefined;
+  return { atMs: Number(time), do: 'set', parameter, value: isLiteral ? JSON.parse(value) : value };
+}
+
 export function readView(
   keys: ReadonlyMap<string, string>,
   run?: { world: World; untilMs: number },
@@ -310,6 +322,13 @@ export function readView(
         if (times.length > 2 || !times.every((time) => MS_PATTERN.test(time)) || keptUntilMs < atMs)
           return refused('milliseconds, or a range such as 8000~24000');
         view.tried = { atMs, keptUntilMs };
+        break;
+      }
+      case 'was': {
+        const replaced = text.split(',').map(readReplacedSetting);
+        if (view.tried === undefined || !replaced.every((entry) => entry !== undefined))
+          return refused('settings such as workers:3@9000, beside the key tried');
+        view.tried = { ...view.tried, replaced };
         break;
       }
       case 'dare':

@@ -122,6 +122,7 @@ function viewParts(view: LinkView): readonly Part[] {
     ['side', view.selectedSide === 'first' ? undefined : view.selectedSide],
     ['both', view.showsBoth === undefined ? undefined : view.showsBoth ? 'on' : 'off'],
     ['tried', view.tried && [...new Set([view.tried.atMs, view.tried.keptUntilMs])].join('~')],
+    ['was', view.tried?.replaced?.map(({ parameter, value, atMs }) => `${parameter}:${value}@${atMs}`).join(',')],
     ['dare', view.dare],
     ['card', view.card && formatCardSubject(view.card)],
     ['event', view.event?.toString()],

@@ -15,6 +15,7 @@ import {
 } from './linkFormat.ts';
 import { diffFromPreset, endingAt } from './scenario.ts';
 import { checkScenario } from './schema.ts';
+import { checkChange } from './scriptValidation.ts';
 import { areComparable, sideBySide } from './sideBySide.ts';
 import type { Checked, Parameters, Problem, Scenario } from './types.ts';
 import { accept, describeValue, refuse, refuseWithin } from './validation.ts';
@@ -36,6 +37,9 @@ export function openSplitLink(
   if (!world.ok) return world;
   const view = readView(keys, { world: world.value, untilMs: scenario.value.untilMs });
   if (!view.ok) return view;
+  const replaced = view.value.tried?.replaced;
+  const before = replaced && checkChange(world.value, { ...scenario.value, script: replaced });
+  if (before?.ok === false) return refuseWithin('was', "in the link's was, ", before.problem);
   const notice = getLinkNotice(link, scenario.value);
   return accept({ scenario: scenario.value, view: view.value, engine, ...(notice && { notice }) });
 }

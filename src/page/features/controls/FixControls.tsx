@@ -1,5 +1,5 @@
 import { type MouseEvent, useLayoutEffect, useRef, useState } from 'react';
-import { getFirstSentence, joinLabel } from '#common/utils/text.ts';
+import { formatList, getFirstSentence, joinLabel } from '#common/utils/text.ts';
 import {
   describeRow,
   type FixOption,
@@ -8,8 +8,12 @@ import {
   isSwitch,
   listOptions,
   readOption,
+  setsRow,
 } from '#engine/simulation/scenarios/fixRows.ts';
+import { formatParameterValue } from '#engine/simulation/scenarios/formatParameter.ts';
 import { applyTerms, MAX_NAME_LENGTHS } from '#engine/simulation/scenarios/terms.ts';
+import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { listGestures } from '#runs/forks/gestures.ts';
 import { ChevronDownIcon, cx, MenuButton, Switch, useIsTouchScreen } from '../../ui/index.ts';
 import { useSession, useSessionStore } from '../session/useSession.ts';
 import styles from './FixControls.module.css';
@@ -25,7 +29,33 @@ export function FixControls() {
     .map((row) => ({ row, options: listOptions(row, world, parameters), current: readOption(row, parameters) }))
     .filter(({ options }) => options.length > 0);
   if (rows.length === 0) return <p className={styles.note}>This run’s fixes are under Details › What if.</p>;
-  return rows.map((props) => <FixControl key={props.row.id} {...props} />);
+  return (
+    <>
+      {rows.map((props) => (
+        <FixControl key={props.row.id} {...props} />
+      ))}
+      <OtherSettings />
+    </>
+  );
+}
+
+/** The settings that a fix has changed, and that no control shows. */
+function OtherSettings() {
+  const playground = usePlayground();
+  const text = useSession(({ scenario, world, tried, frame: { view } }) => {
+    const isShown = (entry: ScenarioEntry) =>
+      playground.fixes.some((row) => setsRow(entry, row) && readOption(row, view.parameters));
+    const names = listGestures({ scenario, world, playground, tried }, view.nowMicros)
+      .flatMap(({ kind, slider, entries }) => (kind === 'fix' && !slider ? entries : []))
+      .flatMap((entry) => (isShown(entry) ? [] : entry.parameter));
+    const settings = world.parameters
+      .filter(({ name }) => names.includes(name) && view.parameters[name] !== scenario.parameters[name])
+      .map(
+        (parameter) => `“${parameter.label}” to ${formatParameterValue(parameter, view.parameters[parameter.name]!)}`,
+      );
+    return settings.length > 0 && applyTerms(world, `The fix has set ${formatList(settings)}.`);
+  });
+  return text && <p className={styles.note}>{text}</p>;
 }
 
 type FixControlProps = {

@@ -22,7 +22,7 @@ export function Bars({ story, isCompact, renderActions }: Props) {
     <>
       <ul className={cx(styles.bars, isCompact && styles.compact)} data-unharmed={isUnharmed(story) || undefined}>
         {bars.map((bar, index) => (
-          <li key={index} data-bar={bar.kind}>
+          <li key={index} data-bar={bar.kind} data-partial={bar.isPartial || undefined}>
             <span id={`${id}-${index}`}>{keepNumbersAttached(bar.label)}</span>{' '}
             <div className={styles.bar} style={{ '--share': bar.amount / max } as CSSProperties}>
               <b>{keepNumbersAttached(bar.figure)}</b>

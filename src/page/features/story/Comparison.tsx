@@ -4,6 +4,7 @@ import { getPageAddress } from '#engine/failures/pageId.ts';
 import { plainText } from '#engine/narration/wording.ts';
 import { microsToMs } from '#engine/simulation/kernel/time.ts';
 import { withoutStory } from '#engine/simulation/scenarios/authorsText.ts';
+import { findReplacedSettings } from '#runs/playback/editableScenario.ts';
 import type { FixTrial, Story } from '#runs/stories/story.ts';
 import { autoplayRequest } from '../../state/autoplayRequest.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
@@ -50,7 +51,11 @@ type FixLinksProps = Pick<OpenedStory, 'request' | 'view'> & {
 };
 
 function FixLinks({ request: { scenario }, view: { panel, theme }, trial, labelId, linkProps }: FixLinksProps) {
-  const tried = { atMs: microsToMs(trial.atMicros), keptUntilMs: trial.script.at(-1)!.atMs };
+  const tried = {
+    atMs: microsToMs(trial.atMicros),
+    keptUntilMs: trial.script.at(-1)!.atMs,
+    replaced: findReplacedSettings(scenario.script, trial.script, trial.atMicros),
+  };
   const link =
     !isTooLongForLink(scenario) &&
     createLink(withoutStory({ ...scenario, script: trial.script }, getLoadedPreset(scenario.preset)), {

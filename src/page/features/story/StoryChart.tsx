@@ -26,7 +26,11 @@ export function StoryChart({ chart }: { readonly chart: Chart }) {
   const toX: ToPercent = (micros) => clamp((100 * (micros - times[0]!)) / (times.at(-1)! - times[0]!), 0, 100);
   const hasFix = lines.some(({ kind }) => kind === 'withoutFix');
   const getTone = ({ kind }: ChartLine) =>
-    kind === 'cost' ? kind : kind === 'withFix' || (kind === 'actual' && hasFix) ? 'good' : 'bad';
+    kind === 'cost'
+      ? kind
+      : kind === 'withFix' || kind === 'withoutFault' || (kind === 'actual' && hasFix)
+        ? 'good'
+        : 'bad';
   const Plot = lines[0]!.gaps ? Gaps : Lines;
   const lineKeys = lines.length > 1 ? lines.map((each) => ({ ...each, tone: getTone(each) })) : [];
   const keys = lines[0]!.gaps ? GAP_KEYS : lineKeys;

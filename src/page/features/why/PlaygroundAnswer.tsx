@@ -42,7 +42,7 @@ export function ScoreAnswer(props: ScoreAnswerProps) {
   const tellsFix = (story?.help ?? story?.failedAttempt) !== undefined;
   const note =
     tellsFix && ['purpose', 'backfired'].includes(score.fixNote?.kind ?? '') ? undefined : score.fixNote?.text;
-  const detail = story?.kind === 'harm' || story?.kind === 'mitigation' ? undefined : story?.detail;
+  const detail = story?.kind === 'harm' || story?.kind === 'mitigation' ? story.stoppage : story?.detail;
   const lead = keepNumbersAttached([story?.headline, detail].filter(Boolean).join(' '));
   const remark = keepNumbersAttached([story?.failedAttempt, note].filter(Boolean).join(' '));
   // The steps of a system that coped already say why.

@@ -19,8 +19,8 @@ const CAVEATS = {
     'That is what the replay of your log shows. The simulation doesn’t reproduce it with the settings that we inferred, so it can’t tell what would have helped.',
 };
 
-/** The failures that a playground's story has found, and the catalogue's harm that the first one explains. */
-export type LeadingDiagnosis = { readonly harm: Harm; readonly failures: readonly Diagnosis[] };
+/** The failures that a playground's story has found, and the catalogue's harm that the first one explains, unless it's an outage. */
+export type LeadingDiagnosis = { readonly harm: Harm | undefined; readonly failures: readonly Diagnosis[] };
 
 export type FixOptions = {
   /** It takes the place of the search for failures. */
@@ -96,6 +96,7 @@ function* withActions(
   options: FixOptions,
 ): Generator<FixReport> {
   yield { failures, actions: [] };
+  if (harm === undefined) return;
   const baseline = { run, harm, invariantId: options.invariantId };
   const report = { failures, actions: hasService(run.scenario) ? [] : findPastActions(baseline) };
   yield report;

@@ -1,7 +1,12 @@
 import { least } from 'd3-array';
 import type { StandardFix } from '#engine/failures/failure.ts';
 import type { Parameters } from '#engine/simulation/kernel/types.ts';
-import { type FixSetting, getSettingCommands, listOtherSettings } from '#engine/simulation/scenarios/fixRows.ts';
+import {
+  type FixSetting,
+  getSettingCommands,
+  isSwitch,
+  listOtherSettings,
+} from '#engine/simulation/scenarios/fixRows.ts';
 import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
 import type { Playground } from '#worlds/common/picture/playground.ts';
 import { getPlaygrounds } from '#worlds/registry/setups.ts';
@@ -38,12 +43,26 @@ export function listStandardFixes(
     const unused = settings.filter((setting) => !applicable.some((other) => other.setting === setting));
     const setting = findControl(fix, unused, parameters);
     const changes = getEffectiveChanges(
-      setting ? toChanges(getSettingCommands(setting, parameters)) : fix.changes,
+      setting ? toChanges(getSettingCommands(setting, parameters)) : withControlValues(fix, settings, parameters),
       run,
     );
     if (!isInForceFrom(run.scenario, changes, onsetMs)) applicable.push({ ...fix, changes, setting });
   }
   return [...applicable.filter(({ setting }) => setting), ...applicable.filter(({ setting }) => !setting)];
+}
+
+/** A fix of several parts has the values of the control for any of them, so that the control can show it. */
+function withControlValues(
+  { id, changes }: StandardFix,
+  settings: readonly FixSetting[],
+  current: Parameters,
+): Parameters {
+  const part = settings.find(
+    ({ option }) => option.fixIds?.includes(id) && Object.keys(option.values).every((name) => name in changes),
+  );
+  const isSwitchedOn =
+    part !== undefined && isSwitch(part.row) && Object.keys(changes).length > Object.keys(part.option.values).length;
+  return isSwitchedOn ? { ...changes, ...toChanges(getSettingCommands(part, current)) } : changes;
 }
 
 /**

@@ -14,7 +14,7 @@ import { isConfounded, listGestures } from '../gestures.ts';
 import type { PlaygroundRun } from '../playgroundRun.ts';
 import { runUntil, type Task } from '../task.ts';
 import { CommandTranslator, type MissingTarget } from './commandTranslator.ts';
-import { type FixChange, findFixBefore, findFixChange, isSameChange, listEntries } from './fixChange.ts';
+import { type FixChange, findFixBefore, findFixChange, getScriptWithout, isSameChange } from './fixChange.ts';
 
 /** In viewing time. It bounds the backlog of a run that nobody fixes. */
 const MAX_COUNTERFACTUAL_MS = 120_000;
@@ -151,8 +151,8 @@ export class Counterfactual {
     const own = createFork(this.run, this.playedMicros, [], MAX_COUNTERFACTUAL_EVENTS);
     const counterfactual = createFork(this.run, this.playedMicros, [], MAX_COUNTERFACTUAL_EVENTS);
     while (this.nextMicros <= endMicros) {
-      const due = this.listDueEntries(listEntries(this.change));
-      for (const entry of this.listDueEntries([])) own.simulation.schedule(entry);
+      const due = this.listDueEntries(getScriptWithout(this.run, this.change));
+      for (const entry of this.listDueEntries(this.run.scenario.script)) own.simulation.schedule(entry);
       this.playedMicros = this.nextMicros;
       for (const { atMicros, command } of due) {
         for (const { simulation } of [own, counterfactual]) yield* runUntil(simulation, atMicros - 1);
@@ -169,10 +169,8 @@ export class Counterfactual {
     return { kind: 'limit' };
   }
 
-  private listDueEntries(except: readonly ScenarioEntry[]): readonly ScriptEntry[] {
+  private listDueEntries(script: readonly ScenarioEntry[]): readonly ScriptEntry[] {
     const { run, playedMicros, nextMicros } = this;
-    const omitted = except.map((entry) => JSON.stringify(entry));
-    const script = run.scenario.script.filter((entry) => !omitted.includes(JSON.stringify(entry)));
     return toKernelScript({ ...run.scenario, script }, run.world).filter(
       ({ atMicros }) => atMicros > playedMicros && atMicros <= nextMicros,
     );

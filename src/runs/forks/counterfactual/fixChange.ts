@@ -1,5 +1,6 @@
 import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { mergeScripts } from '#engine/simulation/scenarios/compare.ts';
 import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import { type Gesture, isSoonAfter, listGestures, type Run } from '../gestures.ts';
 
@@ -45,6 +46,7 @@ export function findFixBefore(run: Run, { atMicros, gestures }: FixChange): FixC
 /** Whether the script alone could give the counterfactual another change than the latest *Try it*. */
 export function dependsOnTriedMove(run: Run): boolean {
   if (run.tried === undefined) return false;
+  if (run.tried.replaced) return true;
   const micros = msToMicros(run.tried.keptUntilMs);
   const unmarked = { ...run, tried: undefined };
   const change = findFixChange(unmarked, micros);
@@ -55,6 +57,18 @@ export function dependsOnTriedMove(run: Run): boolean {
 
 export const listEntries = ({ gestures }: FixChange): readonly ScenarioEntry[] =>
   gestures.flatMap(({ entries }) => entries);
+
+/** The script of the run without a change. Without a *Try it*, that has the settings that it replaced again. */
+export function getScriptWithout(run: Run, change: FixChange): readonly ScenarioEntry[] {
+  const omitted = listEntries(change).map((entry) => JSON.stringify(entry));
+  const kept = run.scenario.script.filter((entry) => !omitted.includes(JSON.stringify(entry)));
+  if (!change.gestures.some((gesture) => isTried(run, gesture))) return kept;
+  const { atMs, replaced = [] } = run.tried!;
+  return mergeScripts(
+    kept.filter((entry) => entry.atMs !== atMs),
+    replaced,
+  );
+}
 
 export const isSameChange = (a: FixChange, b: FixChange): boolean =>
   JSON.stringify(listEntries(a)) === JSON.stringify(listEntries(b));

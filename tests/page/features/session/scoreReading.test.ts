@@ -77,6 +77,7 @@ it.each<[string, string | undefined, Formula]>([
   ['open', 'Earlier, there were 2 lost jobs.', at(60, { lost: 2 })],
   ['open', 'Earlier, there was 1 lost job.', at(31, { lost: 1, twice: 9 })],
   ['calm', undefined, at(30, { lost: 1 })],
+  ['open', '6 jobs lost so far.', ({ t }) => (t % 20 === 0 && t > 0 ? { lost: 2 } : {})],
   ['open', '2 still parked.', at(5, { parked: 2 })],
   ['alarm', '10 waiting.', always({ backlog: 10 })],
   ['alarm', '18 waiting.', backlog(20, 66, 18)],

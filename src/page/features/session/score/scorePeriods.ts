@@ -38,6 +38,8 @@ export type ScorePeriods = Windows<Period> & {
   readonly samples: readonly MetricSample[];
   /** The latest fix or repair is less than 5 s old. */
   readonly isFresh: boolean;
+  /** When it came, or 0 without one. */
+  readonly fixMicros: Micros;
 };
 
 export function readPeriods(
@@ -74,6 +76,7 @@ export function readPeriods(
   return {
     ...(periods as Windows<Period>),
     samples,
+    fixMicros: change?.atMicros ?? 0,
     isFresh: change !== undefined && change.atMicros > back(GROWING_SAMPLES),
   };
 }

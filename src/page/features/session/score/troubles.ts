@@ -86,6 +86,15 @@ export function isQuiet(outcomes: readonly Outcome[], periods: ScorePeriods, has
   return listTroubles(outcomes, period).length === 0 && !outcomes.some(isClimbing) && !outcomes.some(isIdle);
 }
 
+/** A total that rises in bursts isn't over in a gap between two of them, unless a fix has come since the last one. */
+function isRecurring(outcome: Outcome, { all, earlier, full, fixMicros }: ScorePeriods): boolean {
+  const stretches = [{ from: all.from, to: earlier.from }, { from: earlier.from, to: full.from }, full].filter(
+    (period) => readAmount(outcome, period) > 0,
+  );
+  const isUntreated = stretches.some(({ from }) => from.atMicros >= fixMicros);
+  return outcome.limit === undefined && stretches.length > 1 && isUntreated && readAmount(outcome, earlier) > 0;
+}
+
 /** What the status line and the heading of *Why?* say about one outcome, with its meter's figure. */
 export function describeOutcome(outcome: Outcome, periods: ScorePeriods, isCurrent: boolean): string {
   const figure = readFigure(outcome, periods.all);
@@ -93,6 +102,7 @@ export function describeOutcome(outcome: Outcome, periods: ScorePeriods, isCurre
   if (isCurrent || outcome.kind === 'done') return `${outcome.describe!(figure)}.`;
   if (isBuildingUp(outcome, periods)) return `${outcome.describe!(figure)}, and the backlog is growing.`;
   if (listTroubles([outcome], periods.all).length === 0) return `${outcome.label}: ${formatOutcome(outcome, figure)}.`;
+  if (isRecurring(outcome, periods)) return `${outcome.describe!(figure)} so far.`;
   if (outcome.readCurrent) return `Earlier, there was ${describeFigure(outcome, figure)}.`;
   if (outcome.unit) return `Earlier, ${uncapitalize(outcome.describe!(figure))}.`;
   return `Earlier, there ${figure === 1 ? 'was' : 'were'} ${describeFigure(outcome, figure)}.`;

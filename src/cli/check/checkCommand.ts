@@ -147,6 +147,12 @@ function selectSubjects(args: ParsedArgs, reading: Reading, stack: StackCheck | 
   const named = ofStack.filter(({ name }) => only === undefined || name === only);
   // A workload's or a function's name selects all of its containers or queues.
   const subjects = named.length > 0 ? named : ofStack.filter(({ name }) => name.startsWith(`${only}/`));
+  if (only !== undefined && subjects.length > 0) {
+    // What was left out is not what the user has asked for.
+    const leftOut = reading.refusals.filter(({ reason }) => reason === 'leftOut');
+    const refusals = reading.refusals.filter((refusal) => !leftOut.includes(refusal));
+    return { subjects, refusals, notes: [...reading.notes, ...leftOut.map(({ sentence }) => sentence)] };
+  }
   if (subjects.length > 0 || reading.refusals.length > 0) return { ...reading, subjects };
   const names = formatAlternatives([...new Set(ofStack.map(({ name }) => name))]);
   const others = formatAlternatives([...new Set(reading.subjects.map((subject) => subject.stack))]);

@@ -1,5 +1,6 @@
 import { IS_WORK_FILE, isWorkFile } from '#engine/simulation/scenarios/workFileFormat.ts';
-import type { StackId } from '#engine/vendors/stacks.ts';
+import { isKafka, type StackId } from '#engine/vendors/stacks.ts';
+import { findCoverage } from './coverage.ts';
 import { MAX_CONFIG_BYTES, refuseFile, TOO_LARGE } from './decode.ts';
 import { withDistinctNames } from './distinctNames.ts';
 import { FileRefusal } from './entry.ts';
@@ -97,7 +98,8 @@ export function readSubjects(
   // The other files may be parts of such a service, whose keys mean nothing alone.
   const looseStacks = stacks.filter(({ id }) => id !== 'sqs-lambda' || missingIncludes.length === 0);
   const inferred = readInferredSubjects(parsedFiles, subjects, looseStacks.map(forGivenFiles), named);
-  for (const subject of inferred.subjects) subjects.push(subject);
+  const hasOnlyJobs = [...subjects, ...inferred.subjects].every(({ isJob }) => isJob);
+  for (const subject of inferred.subjects) if (hasOnlyJobs || !subject.isJob) subjects.push(subject);
   if (
     named !== undefined &&
     looseStacks.some(({ id }) => id === named.id) &&
@@ -120,7 +122,13 @@ export function readSubjects(
   );
   // Beside other subjects, these files are skipped checks, unless the user has asked for another stack.
   const skip = (stack: StackId, refusal: Refusal) => {
-    if (subjects.length === 0 || named === undefined || named.id === stack) refusals.push(refusal);
+    if (
+      subjects.length === 0 ||
+      named === undefined ||
+      named.id === stack ||
+      (isKafka(named.id) && stack === 'kafka-java')
+    )
+      refusals.push(refusal);
     else notes.push(refusal.sentence);
   };
   for (const refusal of missingIncludes) skip('sqs-lambda', refusal);
@@ -135,6 +143,15 @@ export function readSubjects(
       skip('librdkafka', refuseFile(name, 'nothing', `has a ConsumerConfig that Lockstep can’t read. ${CSHARP_FORMS}`));
   for (const { name } of inferred.cloudStreamFiles)
     if (!subjects.some(({ file }) => file === name)) skip('kafka-spring', refuseFile(name, 'nothing', CLOUD_STREAM));
+  if (subjects.length > 0 && subjects.length <= MAX_SUBJECTS) {
+    const refusedNames = [...unread, ...inferred.cloudStreamFiles].map(({ name }) => name);
+    const others = files.filter(
+      ({ name }) => !refusedNames.includes(name) || subjects.some(({ file }) => file === name),
+    );
+    const coverage = findCoverage(others, subjects);
+    for (const { stack, refusal } of coverage.leftOut) skip(stack, refusal);
+    for (const note of coverage.notes) notes.push(note);
+  }
   // A document's keys of Kafka can be checked once their client is named.
   if (subjects.length === 0 && refusals.length === 0 && inferred.ambiguousFiles.length === 0)
     refusals.push(...files.flatMap((file) => refuseUncovered(file) ?? []));

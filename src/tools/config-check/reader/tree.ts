@@ -29,6 +29,21 @@ export const getItems = (tree: Tree | undefined) => (tree !== undefined && 'item
 export const getText = (tree: Tree | undefined) => (tree !== undefined && 'text' in tree ? tree.text : undefined);
 export const getCall = (tree: Tree | undefined) => (tree !== undefined && 'text' in tree ? tree.call : undefined);
 
+export const getChildren = (tree: Tree): readonly Tree[] =>
+  [getPairs(tree).map(([, value]) => value), getItems(tree), getCall(tree)?.argument ?? []].flat();
+
+/** Every node in the document's order, and each only once however many aliases it has. */
+export function* walk(root: Tree, enter = getChildren): Generator<Tree> {
+  const seen = new Set<Tree>();
+  const open = [root];
+  for (let node = open.pop(); node !== undefined; node = open.pop()) {
+    if (seen.has(node)) continue;
+    seen.add(node);
+    yield node;
+    for (const child of enter(node).toReversed()) open.push(child);
+  }
+}
+
 /** Counts the work that a file causes, and refuses it if that gets out of hand. */
 export type Spend = (line: number, count?: number) => void;
 

@@ -97,13 +97,17 @@ export type Subject = Place & {
   /** Tells it from others of the same name, as a trigger's own name does. */
   readonly label?: string | undefined;
   readonly values: readonly FieldValue[];
-  /** A reader that knows the file's structure found it, and not a search for loose keys. */
+  /** The files tell its stack, without a hint from the user. */
   readonly isRecognised?: true;
+  /** The search for loose keys found it, which reads all of its stack's keys in the file. */
+  readonly isLoose?: true;
   readonly facts?: Facts;
   readonly ignoredKeys?: readonly IgnoredKey[];
   readonly notes?: readonly string[];
   /** The well-known server that it runs. It has no jobs, so no rule applies. */
   readonly server?: string | undefined;
+  /** A Job or a CronJob, which is judged only if the files have nothing else. */
+  readonly isJob?: boolean;
   /** Set if it can't be judged at all. */
   readonly refusal?: Refusal | undefined;
 };
@@ -118,6 +122,7 @@ export type Refusal = {
     | 'template'
     | 'syntax'
     | 'nothing'
+    | 'leftOut'
     | 'size';
   readonly lines: readonly number[];
   /** The affected settings. */
@@ -129,10 +134,10 @@ export type Refusal = {
 /** "application.yml:7", or "line 7" in text without a name. */
 export const formatPlace = ({ file, line }: Place): string => (file === UNNAMED ? `line ${line}` : `${file}:${line}`);
 
-export const describeServer = ({
-  name,
-  server,
-  file,
-  line,
-}: Pick<Subject, 'name' | 'server' | 'file' | 'line'>): string =>
-  `${name} (${formatPlace({ file, line })}) is not judged: it runs ${server}, which has no jobs.`;
+type Named = Pick<Subject, 'name' | 'file' | 'line'>;
+
+export const describeNotJudged = (subject: Named, why: string): string =>
+  `${subject.name} (${formatPlace(subject)}) is not judged: ${why}.`;
+
+export const describeServer = (subject: Named & Pick<Subject, 'server'>): string =>
+  describeNotJudged(subject, `it runs ${subject.server}, which has no jobs`);

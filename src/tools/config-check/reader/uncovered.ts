@@ -49,7 +49,7 @@ function describeTemplate(tree: Tree): string | undefined {
   return `is a template for ${named}, but in a template Lockstep checks only the SQS triggers of Lambda functions.`;
 }
 
-function describeDocument(tree: Tree, file: ParsedFile): string | undefined {
+export function describeDocument(tree: Tree, file: ParsedFile): string | undefined {
   const product = Object.keys(OTHER_PRODUCTS).find((name) => OTHER_PRODUCTS[name]!(tree, file));
   if (product !== undefined) return `configures ${product}, which Lockstep doesn’t check. ${COVERED}`;
   return describeTemplate(tree);

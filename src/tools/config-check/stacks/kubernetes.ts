@@ -36,6 +36,9 @@ const VISIBILITY_TIMEOUT_MS = 43_200_000;
 /** The time to clean up and exit after a framework's timeout: what Sidekiq's default of 25 s leaves of the usual 30 s. */
 const EXIT_MS = 5_000;
 
+/** Sidekiq's lib/sidekiq/cli.rb, `validate!`. */
+const MIN_SIDEKIQ_TIMEOUT_MS = 3_000;
+
 /** The work queue has no preStop hook, so the vendor table has no row for it there. */
 const PRE_STOP: VendorRow = {
   stacks: ['kubernetes'],
@@ -122,7 +125,8 @@ function raiseLimits(setup: Setup<PodSettings>, facts: Facts): PodSettings {
     const exitAtMs = sigtermAtMs + shutdownTimeoutMs + EXIT_MS;
     return { preStopMs, gracePeriodMs: Math.max(lastJobAtMs + enoughMs, exitAtMs) };
   }
-  const timeoutMs = sigtermAtMs - lastJobAtMs + shutdownTimeoutMs > longestMs ? shutdownTimeoutMs : enoughMs;
+  const isLongEnough = sigtermAtMs - lastJobAtMs + shutdownTimeoutMs > longestMs;
+  const timeoutMs = Math.max(MIN_SIDEKIQ_TIMEOUT_MS, isLongEnough ? shutdownTimeoutMs : enoughMs);
   const gracePeriodMs = Math.max(setup.gracePeriodMs, sigtermAtMs + timeoutMs + EXIT_MS);
   return { preStopMs, shutdownTimeoutMs: timeoutMs, gracePeriodMs };
 }
@@ -317,6 +321,18 @@ export const kubernetes: StackCheck<PodSettings> = {
             changes: { gracePeriodMs: Math.max(raiseLimits(setup, facts).gracePeriodMs, setup.preStopMs + 30_000) },
             note: 'A deploy can then take longer.',
             code: FIX_CODES.longerGracePeriod,
+          },
+        ],
+      },
+    ),
+    validityRule(
+      'Since version 8.1.8, Sidekiq refuses to start with a timeout below 3 s, because a job that it pushes back could be lost.',
+      ({ values }) => (values.shutdownTimeoutMs ?? Infinity) < MIN_SIDEKIQ_TIMEOUT_MS,
+      {
+        getCandidates: (setup, _, facts) => [
+          {
+            changes: raiseLimits({ ...setup, shutdownTimeoutMs: Number(SIDEKIQ_TIMEOUT.default) }, facts),
+            note: 'A deploy can then take longer.',
           },
         ],
       },

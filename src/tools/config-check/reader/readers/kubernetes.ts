@@ -4,7 +4,7 @@ import { type ConfigEntry, overLimit, readFlags, splitWords } from '../entry.ts'
 import { isSidekiqConfig, type ParsedFile, takeWithinLimit } from '../parseFile.ts';
 import { readHookTime } from '../preStopHook.ts';
 import type { Variables, Word } from '../shell.ts';
-import { get, getItems, getText, type Tree } from '../tree.ts';
+import { get, getItems, getText, type Tree, walk } from '../tree.ts';
 import {
   type Assumption,
   describeServer,
@@ -26,7 +26,16 @@ import { readSidekiqTimeout, type SidekiqStart } from './sidekiq.ts';
 import { type ContainerCommand, findSidekiqStarts, mayHideSidekiq, suggestsSidekiq } from './sidekiqContainers.ts';
 
 /** A deploy replaces their pods. `Rollout` is Argo's Deployment, and `DeploymentConfig` is OpenShift's. */
-const WORKLOAD_KINDS = ['Deployment', 'StatefulSet', 'DaemonSet', 'Pod', 'Rollout', 'DeploymentConfig'];
+export const WORKLOAD_KINDS = [
+  'Deployment',
+  'StatefulSet',
+  'DaemonSet',
+  'Pod',
+  'ReplicaSet',
+  'ReplicationController',
+  'Rollout',
+  'DeploymentConfig',
+];
 /** Bounds what aliases can multiply. */
 const MAX_ITEMS = 1_000;
 const MAX_CONTAINERS = 50;
@@ -42,33 +51,46 @@ type Workload = {
 
 const getSome = (tree: Tree | undefined) => getItems(tree).slice(0, MAX_ITEMS);
 
+export const getKind = (object: Tree | undefined): string => getText(get(object, 'kind')) ?? '';
+export const isJobKind = (kind: string): boolean => kind.endsWith('Job');
+
+/** As Kubernetes spells it. */
+export const findWorkloadKind = (object: Tree): string | undefined =>
+  WORKLOAD_KINDS.find((kind) => kind.toLowerCase() === getKind(object).toLowerCase());
+
+export function findPod(object: Tree): Tree | undefined {
+  const spec = get(object, 'spec', 'jobTemplate', 'spec') ?? get(object, 'spec');
+  const pod = get(spec, 'template', 'spec') ?? spec;
+  return (get(pod, 'containers') ?? get(pod, 'terminationGracePeriodSeconds')) ? pod : undefined;
+}
+
+/** A Deployment keeps its earlier versions as ReplicaSets. */
+const isRevision = (object: Tree): boolean =>
+  getKind(object).startsWith('Replica') && get(object, 'metadata', 'ownerReferences') !== undefined;
+
+/** Finds them at any depth, as in a list or in OpenShift's Template. */
 function findWorkloads(files: readonly ParsedFile[], isAnyKind: boolean): Workload[] {
-  const workloads = files.flatMap((parsed) =>
-    // `kubectl get -o yaml` prints a list.
-    parsed.trees
-      .flatMap((tree) =>
-        get(tree, 'items')
-          ? takeWithinLimit(parsed, getItems(get(tree, 'items')), MAX_ITEMS, 'items in a list')
-          : [tree],
-      )
-      .flatMap((tree) => {
-        const spec = get(tree, 'spec', 'jobTemplate', 'spec') ?? get(tree, 'spec');
-        const pod = get(spec, 'template', 'spec') ?? spec;
-        const hasPods = get(pod, 'containers') ?? get(pod, 'terminationGracePeriodSeconds');
-        const kind = getText(get(tree, 'kind')) ?? '';
-        if (!hasPods || !(isAnyKind || WORKLOAD_KINDS.includes(kind))) return [];
-        const name = toName(getText(get(tree, 'metadata', 'name'))) ?? 'workload';
-        return {
-          file: parsed.name,
-          line: tree.line,
-          name,
-          kind,
-          pod: pod!,
-          containers: takeWithinLimit(parsed, getItems(get(pod, 'containers')), MAX_CONTAINERS, 'containers in a pod'),
-        };
-      }),
-  );
-  return workloads.slice(0, MAX_ITEMS);
+  const workloads: Workload[] = [];
+  const pods = new Set<Tree>();
+  for (const parsed of files)
+    for (const tree of parsed.trees.flatMap((root) => [...walk(root)])) {
+      const pod = findPod(tree);
+      const kind = getKind(tree);
+      // A pod's template has no kind, and its workload has come first.
+      if (pod === undefined || (kind === '' && pods.has(pod))) continue;
+      if (!isAnyKind && (findWorkloadKind(tree) === undefined || isRevision(tree))) continue;
+      pods.add(pod);
+      const name = toName(getText(get(tree, 'metadata', 'name'))) ?? 'workload';
+      const containers = takeWithinLimit(
+        parsed,
+        getItems(get(pod, 'containers')),
+        MAX_CONTAINERS,
+        'containers in a pod',
+      );
+      if (workloads.push({ file: parsed.name, line: tree.line, name, kind, pod, containers }) >= MAX_ITEMS)
+        return workloads;
+    }
+  return workloads;
 }
 
 const getContainerName = ({ name }: Workload, container: Tree) =>
@@ -126,7 +148,7 @@ function listProcesses({ file, name, kind, containers }: Workload): Process[] {
     const commandLine = getCommandLine(container, variables);
     const image = getText(get(container, 'image')) ?? '';
     // A Job with a database's image runs one of its tools, such as a backup.
-    const server = kind.endsWith('Job') ? undefined : findServer(image, commandLine);
+    const server = isJobKind(kind) ? undefined : findServer(image, commandLine);
     const names = `${getText(get(container, 'name')) ?? ''} ${image}`;
     return { file, container, image, environment, variables, commandLine, server, names, isMain: false };
   });
@@ -196,6 +218,7 @@ function readWorkload(workload: Workload, processes: readonly Process[], context
     file,
     line,
     values: [grace, ...container.values],
+    isJob: isJobKind(workload.kind),
   });
 
   const containers = processes.map(readContainer);

@@ -71,6 +71,12 @@ type Trigger = ScalingTrigger & {
 
 export const isTemplate = (tree: Tree): boolean => Boolean(get(tree, 'Resources') ?? get(tree, 'provider'));
 
+/** A stream's mapping has a starting position, and a broker's names its queues. */
+export const isSqsMapping = (resource: Tree): boolean =>
+  getText(get(resource, 'Type')) === 'AWS::Lambda::EventSourceMapping' &&
+  get(resource, 'Properties', 'EventSourceArn') !== undefined &&
+  !['StartingPosition', 'Queues', 'Topics'].some((key) => get(resource, 'Properties', key));
+
 export function readQueueTriggers(files: readonly ParsedFile[], stack: StackKeys): Subject[] {
   if (!files.some(({ trees }) => trees.some(isTemplate))) return [];
   const queues = indexQueues(files);
@@ -233,10 +239,7 @@ function readTemplate(template: Template, queues: QueueIndex, stack: StackKeys):
         if (getText(get(trigger, 'Type')) === 'SQS')
           yield { ...common, queue: get(event, 'Queue'), event, condition, ...getFunction(id) };
       }
-      const queue = get(properties, 'EventSourceArn');
-      // A stream's mapping has a starting position, and a broker's names its queues.
-      const isForSqs = queue && !['StartingPosition', 'Queues', 'Topics'].some((key) => get(properties, key));
-      if (!isForSqs || !getResource(id, /^AWS::Lambda::EventSourceMapping$/)) continue;
+      if (!isSqsMapping(resource)) continue;
       const target = getResourceId(get(properties, 'FunctionName'));
       const alias = getResource(target, /^AWS::Lambda::(Alias|Version)$/);
       const functionId = alias ? getResourceId(get(alias, 'Properties', 'FunctionName')) : target;
@@ -244,7 +247,7 @@ function readTemplate(template: Template, queues: QueueIndex, stack: StackKeys):
         functionName: functionId ?? id,
         name: id,
         line: resource.line,
-        queue,
+        queue: get(properties, 'EventSourceArn'),
         event: properties,
         keys: CLOUDFORMATION_KEYS,
         condition: getText(get(resource, 'Condition')),

@@ -53,7 +53,7 @@ export function readLooseKeys(files: readonly ParsedFile[], stack: StackKeys): S
     stack.id === 'sqs-lambda' ? together.flatMap(getEntries) : layerAppSettings(together),
     ...files.filter((file) => !together.includes(file)).map(getEntries),
   ];
-  return sets.flatMap((entries) => readEntries(entries, stack));
+  return sets.flatMap((entries) => readEntries(entries, stack)).map((subject) => ({ ...subject, isLoose: true }));
 }
 
 /** The words before `name`, if the key ends with it from a word boundary. */

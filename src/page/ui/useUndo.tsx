@@ -8,9 +8,9 @@ type NoticeProps = { readonly removal: { readonly message: string } | undefined;
 export function UndoNotice({ removal, onUndo }: NoticeProps) {
   const button = useRef<HTMLButtonElement>(null);
   const shownAtFirst = useRef(removal);
-  // The button that removed the item has gone with it.
+  // The button that removed the item has gone with it. A text field keeps the focus, or a paste would miss it.
   useEffect(() => {
-    if (removal !== shownAtFirst.current) button.current?.focus();
+    if (removal !== shownAtFirst.current && !document.activeElement?.matches(':read-write')) button.current?.focus();
   }, [removal]);
   return (
     <div role="status" className={styles.notice}>

@@ -39,3 +39,24 @@ test('a replay’s link leads back to its finding in a tab that has never seen t
   expect(await page.getByLabel('Usual job time').inputValue()).toBe('45s');
   expect(await page.getByRole('textbox', { name: 'terminationGracePeriodSeconds' }).inputValue()).toBe('60');
 });
+
+test('Ctrl+V replaces a configuration for which a value was typed', async ({ open }) => {
+  const toPod = (name: string, seconds: number) =>
+    `kind: Pod\nmetadata: {name: ${name}}\nspec: {terminationGracePeriodSeconds: ${seconds}, containers: [{image: shop}]}`;
+  const { page } = await open('#/check');
+  const text = page.getByLabel('Paste your configuration');
+  const grace = page.getByRole('textbox', { name: 'terminationGracePeriodSeconds' });
+  await text.fill(toPod('billing', 10));
+  await text.press('ControlOrMeta+a');
+  await text.press('ControlOrMeta+c');
+  await text.fill(toPod('orders', 41));
+  await grace.fill('77');
+  await text.press('ControlOrMeta+a');
+  await page.keyboard.press('ControlOrMeta+v');
+  await button(page, 'Undo').waitFor();
+  expect(await text.inputValue()).toBe(toPod('billing', 10));
+  expect(await grace.inputValue()).toBe('10');
+  await button(page, 'Undo').click();
+  expect(await text.inputValue()).toBe(toPod('orders', 41));
+  expect(await grace.inputValue()).toBe('77');
+});

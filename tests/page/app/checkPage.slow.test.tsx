@@ -178,6 +178,46 @@ it.each([
   expect(screen.getByLabelText(GRACE)).toHaveValue('77');
 });
 
+it.each([
+  { change: 'deleted', names: ['billing'] },
+  { change: 'replaced', names: ['mailer', 'billing'] },
+])('doesn’t move a typed value to another workload when its own is $change', async ({ names }) => {
+  await openPage('kubernetes');
+  const toManifests = (all: readonly string[]) => all.map((name) => toDeployment(name, 41)).join('---\n');
+  fill(FILE, `# orders\n${toManifests(['orders', 'billing'])}`);
+  await screen.findByDisplayValue('41');
+  fill(GRACE, '77');
+  fill(FILE, toManifests(names));
+  expect(screen.getByLabelText(GRACE)).toHaveValue('41');
+});
+
+it('keeps a typed value through a new name and a new line', async () => {
+  await pasteAndType();
+  fill(FILE, toDeployment('workers', 41));
+  fill(FILE, `\n${toDeployment('workers', 41)}`);
+  expect(screen.getByLabelText(GRACE)).toHaveValue('77');
+});
+
+it('doesn’t apply a value that was typed for the defaults to a file that leaves it unset', async () => {
+  await openPage('kubernetes');
+  fill(GRACE, '77');
+  choose(new File([toDeployment('worker', 41).replace(/.*Seconds.*\n/, '')], 'worker.yaml'));
+  await screen.findByText('worker.yaml');
+  await waitFor(() => expect(screen.getByLabelText(GRACE)).toHaveValue('30'));
+});
+
+it('gives a typed grace period to all containers of the pod, and resets it for all', async () => {
+  await openPage('kubernetes');
+  fill(FILE, `${toDeployment('worker', 41)}        - {name: proxy, lifecycle: {preStop: {sleep: {seconds: 5}}}}\n`);
+  const [app, proxy] = await screen.findAllByRole('radio');
+  fill(GRACE, '77');
+  fireEvent.click(proxy!);
+  expect(screen.getByLabelText(GRACE)).toHaveValue('77');
+  press('Reset my values');
+  fireEvent.click(app!);
+  expect(screen.getByLabelText(GRACE)).toHaveValue('41');
+});
+
 it('checks two files of the same name, and keeps a typed value with its own workload', async () => {
   await openPage('kubernetes');
   choose(new File([toDeployment('worker', 41)], 'deployment.yaml'));

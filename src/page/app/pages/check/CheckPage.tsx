@@ -60,7 +60,7 @@ export default function CheckPage({ query }: { readonly query: URLSearchParams }
                 onChange={chooseStack}
               />
             )}
-            <FileField />
+            <FileField subjects={editable} />
             {refusals.length > 0 && (
               <ErrorMessage title={subjects.length > 0 ? 'Not everything was read.' : 'Nothing was read.'}>
                 {refusals.map(({ sentence }) => (

@@ -1,12 +1,13 @@
 import { useId, useRef } from 'react';
+import type { Subject } from '#tools/config-check/reader/types.ts';
 import { Button } from '../../../ui/index.ts';
 import styles from './CheckPage.module.css';
-import { clearForm, dropPastedEdits, setSources, useFormStore } from './formStore.ts';
+import { changePastedText, clearForm, dropPastedEdits, useFormStore } from './formStore.ts';
 import { openFiles } from './openFiles.ts';
 import { UndoRemoval } from './UndoRemoval.tsx';
 
 /** Takes pasted text or chosen files. The whole page takes dropped ones. */
-export function FileField() {
+export function FileField({ subjects }: { readonly subjects: readonly Subject[] }) {
   const id = useId();
   const input = useRef<HTMLInputElement>(null);
   const isAdding = useRef(false);
@@ -28,11 +29,13 @@ export function FileField() {
         autoComplete="off"
         spellCheck={false}
         aria-describedby={`${id}-hint`}
-        onPaste={({ currentTarget: { value, selectionStart, selectionEnd } }) => {
+        onPaste={({ clipboardData, currentTarget: { value, selectionStart, selectionEnd } }) => {
           const remaining = value.slice(0, selectionStart) + value.slice(selectionEnd);
-          if (remaining.trim() === '') dropPastedEdits();
+          // Pasting a picture, or the same text again, replaces nothing.
+          const isNew = !['', value].includes(clipboardData?.getData('text'));
+          if (isNew && remaining.trim() === '') dropPastedEdits();
         }}
-        onChange={(event) => setSources({ pastedText: event.target.value })}
+        onChange={(event) => changePastedText(event.target.value, subjects)}
       />
       <p id={`${id}-hint`} className={styles.hint}>
         Or drop up to ten files. They stay in your browser, and are not saved.

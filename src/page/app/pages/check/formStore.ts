@@ -1,6 +1,6 @@
 import { create } from 'zustand';
 import { type ConfigFile, type Refusal, type Subject, UNNAMED } from '#tools/config-check/reader/types.ts';
-import { findRecord, type SubjectRef, toSubjectRef } from './subjectIdentity.ts';
+import { findRecord, findSubject, isBlank, type SubjectRef, toSubjectRef } from './subjectIdentity.ts';
 
 /** What the user typed or chose, by the field's id. */
 export type Edits = { readonly [fieldId: string]: string };
@@ -57,6 +57,25 @@ export function setSources(sources: Partial<Pick<Form, 'pastedText' | 'files'>>)
   });
 }
 
+/** Whether the texts differ within just one line, as they do while a name is typed. */
+function differsInOneLine(before: string, after: string): boolean {
+  const [lines, others] = [before.split('\n'), after.split('\n')];
+  return lines.length === others.length && lines.filter((line, index) => line !== others[index]).length <= 1;
+}
+
+/** A typed value follows its configuration to a new name, but never to another one that takes its place. */
+export function changePastedText(pastedText: string, subjects: readonly Subject[]): void {
+  const mayRename = differsInOneLine(getState().pastedText, pastedText);
+  const edits = getState().edits.map((record) => {
+    if (record.file !== UNNAMED) return record;
+    const subject = findSubject(record, subjects);
+    const current = subject && !isBlank(subject) ? { ...record, ...toSubjectRef(subject, subjects) } : record;
+    return mayRename ? current : { ...current, peerKeys: undefined };
+  });
+  setState({ edits });
+  setSources({ pastedText });
+}
+
 /** The parts of the form that these changes would overwrite. Empty if the user has entered nothing there. */
 function listRemovals(changes: Partial<Form>, message: string): readonly Removal[] {
   const removed = Object.fromEntries(Object.keys(changes).map((key) => [key, getState()[key as keyof Form]]));
@@ -96,12 +115,23 @@ export function dropPastedEdits(): void {
     );
 }
 
+/** The subject, and those that have the same setting, as a pod's containers have its grace period. */
+function listSharers(subject: Subject, subjects: readonly Subject[], fieldId: string): readonly Subject[] {
+  const getDefinition = ({ values }: Subject) => values.find(({ id }) => id === fieldId)?.definition;
+  const definition = getDefinition(subject);
+  return subjects.filter(
+    (other) => other === subject || (definition !== undefined && getDefinition(other) === definition),
+  );
+}
+
 export const resetEdits = (subject: Subject, subjects: readonly Subject[]): void => {
-  const { edits } = getState();
-  const own = findRecord(edits, subject, subjects);
-  // An older record would take the place of the one that goes.
-  const others = edits.filter((record) => record !== own && findRecord([record], subject, subjects) === undefined);
-  replaceInForm({ edits: others }, 'Your values are reset.');
+  const edits = getState().edits.flatMap((record) => {
+    const owner = findSubject(record, subjects);
+    const isKept = (fieldId: string) => owner === undefined || !listSharers(subject, subjects, fieldId).includes(owner);
+    const fields = Object.entries(record.fields).filter(([fieldId]) => isKept(fieldId));
+    return fields.length === 0 ? [] : { ...record, fields: Object.fromEntries(fields) };
+  });
+  replaceInForm({ edits }, 'Your values are reset.');
 };
 
 export const showLinkedSettings = (linked: Pick<Form, 'linkedSubject' | 'jobTime' | 'longestJobTime'>): void =>
@@ -132,11 +162,16 @@ export function getEdits(edits: Form['edits'], subject: Subject, subjects: reado
 /** Also selects the subject, so that the value stays in view when more files arrive. */
 export function editField(subject: Subject, subjects: readonly Subject[], fieldId: string, text: string): void {
   const { edits, selection } = getState();
-  const own = findRecord(edits, subject, subjects);
-  const ref = toSubjectRef(subject, subjects);
-  const edit = { text, replaced: findConfiguredValue(subject, fieldId) };
+  const changes = listSharers(subject, subjects, fieldId).map((sharer) => {
+    const old = findRecord(edits, sharer, subjects);
+    // While its text can't be read, the values still belong to that configuration.
+    const ref = old && isBlank(sharer) ? old : toSubjectRef(sharer, subjects);
+    const edit = { text, replaced: findConfiguredValue(sharer, fieldId) };
+    return { old, record: { ...ref, fields: { ...old?.fields, [fieldId]: edit } } };
+  });
+  const others = edits.filter((record) => !changes.some(({ old }) => old === record));
   setState({
-    edits: [...edits.filter((record) => record !== own), { ...ref, fields: { ...own?.fields, [fieldId]: edit } }],
-    selection: selection === 'stack' ? selection : ref,
+    edits: [...others, ...changes.map(({ record }) => record)],
+    selection: selection === 'stack' ? selection : toSubjectRef(subject, subjects),
   });
 }

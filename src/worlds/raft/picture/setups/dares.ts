@@ -41,6 +41,14 @@ const noticeNoMajority = ({ view }: Moment): string | undefined =>
     ? undefined
     : 'No server reaches a majority, so nothing can commit.';
 
+function noticeClientWithMajority({ view }: Moment): string | undefined {
+  const hasMajority = (client: string) =>
+    listServersInTouch(view, client).some((server) => reachesMajority(view, server));
+  return hasMajority('client-1') && !hasMajority('client-2')
+    ? 'Client 1 is on the side with the majority, so it’s client 2 that gets no answers.'
+    : undefined;
+}
+
 const delay = (minMs: number) =>
   level(`Raise the network delay to at least ${minMs} ms.`, ({ view }) => view.parameters.linkMs, { min: minMs });
 
@@ -150,7 +158,7 @@ const electionStorm: Dare<ReplicatedQueue> = {
         count(needNo('a commit'), rise('commits'), { max: 0 }),
       ],
       forMs: 400,
-      findNotice: noticeNoMajority,
+      findNotice: (moment) => noticeNoMajority(moment) ?? noticeClientWithMajority(moment),
     },
     {
       say: 'End the elections and commit a job on the slow network',
@@ -197,7 +205,7 @@ const oneSide: Dare<ReplicatedQueue> = {
         ),
       ],
       forMs: 400,
-      findNotice: noticeNoMajority,
+      findNotice: (moment) => noticeNoMajority(moment) ?? noticeClientWithMajority(moment),
     },
   ],
   getLesson({ view }) {

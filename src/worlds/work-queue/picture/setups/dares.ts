@@ -1,6 +1,6 @@
 import { formatCounted } from '#common/format/format.ts';
 import { areConnected } from '#engine/simulation/kernel/network.ts';
-import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
+import { getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
 import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { WorldView } from '#engine/simulation/kernel/types.ts';
 import {
@@ -12,6 +12,7 @@ import {
   typedConditions,
 } from '../../../common/picture/dare.ts';
 import type { WorkQueueMetricId } from '../../model/metrics/index.ts';
+import { getCallTimeoutMs } from '../../model/protocol/timers.ts';
 import type { WorkQueue } from '../../model/types.ts';
 import { findStoreRecovery } from '../../model/userActions.ts';
 
@@ -170,6 +171,14 @@ export const retriesDares = [redrive, doneTwice, rideOutAnOutage] as const;
 
 const SLOW_DOWN = 'Set “Slow store” to 12×';
 
+/** A job that never gets the store's answer has no result, so it can't finish once, let alone twice. */
+function noticeCallTimeouts({ view }: Moment): string | undefined {
+  const callMs = view.parameters.dependencyMs * (getProcess(view, 'photo-store')?.slowFactor ?? 1);
+  return callMs + 2 * view.parameters.storeLinkMs >= getCallTimeoutMs(view.parameters)
+    ? `The store is so slow that every call times out, so no job can finish. ${SLOW_DOWN}.`
+    : undefined;
+}
+
 const storedOnce: Dare<WorkQueue> = {
   id: 'stored-once',
   say: 'Get a job’s result stored twice. Then let a job run twice, but store its result only once.',
@@ -180,6 +189,7 @@ const storedOnce: Dare<WorkQueue> = {
       say: 'Get a job’s result stored twice',
       hint: `${SLOW_DOWN}, so that jobs outlast their visibility timeout.`,
       when: [level(needMore('duplicate'), metric('duplicates'), { min: 1 })],
+      findNotice: noticeCallTimeouts,
     },
     {
       say: 'Let a job run twice without a duplicate',
@@ -191,6 +201,7 @@ const storedOnce: Dare<WorkQueue> = {
           { min: 1 },
         ),
       ],
+      findNotice: noticeCallTimeouts,
     },
   ],
   getLesson: () => 'The job still ran twice, but its idempotency key kept the second result from being stored.',
@@ -206,6 +217,7 @@ const outlastTheStore: Dare<WorkQueue> = {
       say: 'Finish 3 jobs of over 4 s without a timeout',
       hint: `${SLOW_DOWN}, and choose a longer or a renewed “Visibility timeout”.`,
       when: [count(needMore('slow job'), longJobsInTime, { min: 3 })],
+      findNotice: noticeCallTimeouts,
     },
   ],
   getLesson: doneTwice.getLesson,

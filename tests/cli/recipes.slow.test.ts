@@ -22,7 +22,7 @@ test('a stack without a block gets no code', async () => {
 describe('two fixes of which a stack’s block does only one', () => {
   test('the text says which fix the code is for', async () => {
     const { stdout } = await runCli(['fixes', 'rebalance-loop', '--recipes', 'java']);
-    expect(stdout).toContain('For “Fetch smaller batches”:\nRecipe: Return to poll in time (max-poll)\n');
+    expect(stdout).toContain('For “Poll smaller batches”:\nRecipe: Return to poll in time (max-poll)\n');
     expect(stdout).toContain('For “Raise the max poll interval”:\nWe have no code for Java on AWS here.\n');
   });
 

@@ -939,7 +939,8 @@ export const REWORDINGS: { readonly [storageKey: string]: readonly Rewording[] }
   ],
   'lockstep.choice.finer-key': [
     { released: 'Double the partitions and the consumers', current: 'Add partitions and consumers' },
-    { released: 'Fetch twice as many records in each poll', current: 'Fetch a larger batch in each poll' },
+    { released: 'Fetch twice as many records in each poll', current: 'Take a larger batch in each poll' },
+    { released: 'Fetch a larger batch in each poll', current: 'Take a larger batch in each poll' },
   ],
   'lockstep.choice.herd-with-jitter': [
     {

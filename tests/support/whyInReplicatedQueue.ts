@@ -210,7 +210,7 @@ const readings: Vocabulary['readings'] = [
   templateVerifier('No server had won term {n} when {who} timed out again', (context, { n }) =>
     hasNoWinner(context, n),
   ),
-  templateVerifier('{who} timed out after {span} without a heartbeat', (context, { who, span }) => {
+  templateVerifier('{who} timed out (?:again, )?after {span} without a heartbeat', (context, { who, span }) => {
     const heartbeats = getDeliveries(LEADER_MESSAGES, who, undefined, context);
     return findMatchingEntries('electionStarted', context, { who }).some((one) =>
       heartbeats.some(({ atMicros }) => matchesDuration(span, one.atMicros - atMicros)),
@@ -282,6 +282,16 @@ const readings: Vocabulary['readings'] = [
       findMatchingEntries('electionStarted', context, { who }).some(
         (one) => getTerm(one) === Number(n) && one.atMicros >= Number(at ?? 0),
       ),
+  ),
+  templateVerifier('{who} timed out {at}, and each timeout raised its term', (context, { who, at }) => {
+    const terms = findMatchingEntries('electionStarted', context, { who }).map(getTerm);
+    return findMatchingEntries('electionStarted', context, { who, at }).length > 0 && new Set(terms).size > 1;
+  }),
+  templateVerifier(
+    '{other} reached {who} {at}, and its term {n} deposed that leader',
+    (context, { who, other, n }) =>
+      findMatchingEntries('steppedDown', context, { who }).length > 0 &&
+      findMatchingEntries('electionStarted', context, { who: other }).some((one) => getTerm(one) === Number(n)),
   ),
   templateVerifier('{who} had been elected in term {n} {at}', 'leaderElected'),
   templateVerifier(

@@ -60,7 +60,7 @@ test('Java gets no bulkhead as backpressure', async () => {
 });
 
 test('each stack gets the fix for a rebalance loop that its consumer has', async () => {
-  expect(await getNotes('streams', 'java')).toMatch(/### Fetch smaller batches\n\n.*\n\nSpring Kafka\./);
+  expect(await getNotes('streams', 'java')).toMatch(/### Poll smaller batches\n\n.*\n\nSpring Kafka\./);
   expect(await getNotes('streams', 'aws')).toMatch(/### Raise the max poll interval\n\n.*\n\nConfluent\.Kafka\./);
 });
 

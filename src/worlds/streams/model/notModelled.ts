@@ -36,7 +36,7 @@ export const notModelled: readonly Limitation[] = [
   },
   {
     what: 'A consumer fetches only when it polls, and works on one record at a time.',
-    real: 'Clients fetch ahead, and many applications work on several partitions at the same time.',
+    real: 'Clients fetch ahead, whatever max.poll.records is, so a small batch costs no extra fetch. Many applications work on several partitions at the same time.',
   },
   {
     what: 'There is one group, and one topic besides those for retries and dead letters. The group starts at offset 0.',

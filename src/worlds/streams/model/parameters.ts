@@ -100,7 +100,7 @@ const definitions = [
       max: 10_000,
       sliderMax: 500,
       scale: 'log',
-      hiddenCosts: { lowered: 'The consumers fetch and commit more often.' },
+      hiddenCosts: { lowered: 'The consumers poll and commit more often.' },
       phrase: (value) => `a poll returns up to ${value} ${value === '1' ? 'record' : 'records'}`,
     }),
     maxPollIntervalMs: ms('Max poll interval', 'A consumer that doesn’t poll for this long leaves the group.', 10_000, {

@@ -57,7 +57,7 @@ export const spreadAHotKey: Choice<StreamsPresetId> = {
       evidence: stillHot,
     },
     {
-      say: 'Fetch a larger batch in each poll',
+      say: 'Take a larger batch in each poll',
       set: { key: 'customer', maxPollRecords: 8 },
       failsWhen: lagGrows,
       result: risingLag,

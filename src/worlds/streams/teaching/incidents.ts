@@ -37,7 +37,7 @@ const lag = {
 
 const duplicates = {
   setup: 'sandbox-stream',
-  briefing: 'A consumer fetches up to 14 records. It’s removed after 2 s without a heartbeat, or 7 s without a fetch.',
+  briefing: 'A consumer polls for up to 14 records. It’s removed after 2 s without a heartbeat, or 7 s without a poll.',
   start: { commit: 'after', consumers: 3, maxPollRecords: 14, maxPollIntervalMs: 7_000 },
   alert: { text: 'Records are being processed twice', outcomeId: 'duplicates', threshold: 1 },
   afterword: BE_IDEMPOTENT,

@@ -32,7 +32,7 @@ describe('a lease with one try to renew', () => {
     const { cause, fixes } = getAnswer('reports/l1-one-try-to-renew', { script });
     expect(cause).toContain('only one try to renew');
     expect(fixes[0]).toMatchObject({ id: 'longer-lease', outcome: 'ends', changes: { leaseDurationMs: 137_000 } });
-    expect(fixes[0]!.price).toContain('An Azure blob lease lasts at most 60 s');
+    expect(fixes[0]!.price).toContain('An Azure blob lease lasts 15 to 60 s, or for ever');
   });
 });
 
@@ -140,4 +140,17 @@ test.each([
   ['s=cooperative-rebalance&do=pause:consumer-2@12000', 'After the freeze of consumer 2 at 12 s, only 2 of the 3'],
 ])('the cause of %s names what the user broke', (link, text) => {
   expect(getAnswer(link)).toMatchObject({ isOnlyPresent: false, cause: expect.stringContaining(text) });
+});
+
+describe('a consumer that crashes and restarts within a long session', () => {
+  test('gets a session of 10 s', () => {
+    const { fixes } = getAnswer('reports/crash-restart-session');
+    expect(fixes).toContainEqual(
+      expect.objectContaining({ id: 'shorter-session', changes: { sessionTimeoutMs: 10_000 } }),
+    );
+  });
+
+  test('gets no advice about a whole group if it is alone', () => {
+    expect(JSON.stringify(getAnswer('reports/crash-restart-session'))).not.toMatch(/whole group|cooperative/i);
+  });
 });

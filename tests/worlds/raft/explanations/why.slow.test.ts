@@ -6,6 +6,7 @@ import type { RecordedRule } from '#engine/simulation/scenarios/types.ts';
 import { explain } from '#runs/analysis/explain.ts';
 import { recordRunCached } from '#runs/analysis/recordRunCached.ts';
 import { catalogue } from '#worlds/raft/play.ts';
+import { loadCase } from '../../../support/fixes.ts';
 
 const world = catalogue.worlds[0]!;
 
@@ -75,6 +76,15 @@ describe('why nobody leads', () => {
     const { text } = createRun('disruptive').why({ kind: 'noLeader' }, 1_300, 2_000);
     expect(text).toContain('The higher term deposed server 1, a healthy leader');
     expect(text).toContain('Server 5 was cut off at 0.3 s and started term 4');
+  });
+
+  it('follows a needless election to the return that deposes the leader', () => {
+    const scenario = loadCase('reports/pre-vote-steps');
+    const atMicros = msToMicros(scenario.untilMs);
+    const question = { about: { kind: 'promise', id: 'leaderUndisturbed' }, atMicros, knownMicros: atMicros } as const;
+    const text = formatAnswer(explain(scenario, world, question).next().value).join(' ');
+    expect(text).toMatch(/Server 3 reached server 1 at 18\.\d s, and its term \d deposed/);
+    expect(text).not.toContain('3.13');
   });
 
   it('doesn’t call a leader healthy if its disk hangs', () => {

@@ -77,7 +77,7 @@ export const fixTexts = {
     steps:
       'Raise the lease and the renew deadline together, until the deadline outlasts the stalls that you measured. Keep the lease longer than the deadline, or Kubernetes’ Go client refuses to start. OpenShift uses a lease of 137 s, a deadline of 107 s and a retry period of 26 s. That tolerates 78 s without the API server, and a takeover after a crash takes up to 163 s. Against a slow clock, raise only the lease: the margin between the two is what protects you.',
     price:
-      'It takes longer to replace a leader that has crashed. The failover takes about as long as the lease. An Azure blob lease lasts at most 60 s.',
+      'It takes longer to replace a leader that has crashed. The failover takes about as long as the lease. An Azure blob lease lasts 15 to 60 s, or for ever.',
   },
   'release-on-stop': {
     name: 'Release the lease on shutdown',

@@ -114,7 +114,7 @@ export const fixTexts = {
     price: 'Some elections start later.',
   },
   'pre-vote': {
-    name: 'Turn on pre-vote',
+    name: 'Hold a pre-vote before each election',
     phrase: 'Let a server ask if it could win before an election',
     term: 'pre-vote',
     soThat: 'a lone server can’t unseat a healthy leader',

@@ -67,6 +67,29 @@ export function explainElection(election: Election, run: RaftHistory): RaftReaso
   };
 }
 
+/** A needless election, up to the moment at which its term deposed the leader, if it did. */
+export function explainDisruption(election: Election, run: RaftHistory): RaftReason['sentences'] {
+  const { address } = election;
+  const leader = findNewestLeader(run, election.id)?.address;
+  const stepDown = run.first('steppedDown', (entry) => entry.id > election.id && entry.address === leader);
+  const delivery = stepDown && getCause(stepDown, run);
+  const campaign = explainCampaign(election, run);
+  if (stepDown === undefined || delivery?.data.from !== address || !('term' in delivery.data.message)) return campaign;
+  const { term } = delivery.data.message;
+  const [cause] = campaign;
+  const first = run.first(
+    'electionStarted',
+    (entry) => entry.address === address && entry.id > (findLastHeartbeat(address, run, election.id)?.id ?? 0),
+  )!;
+  const name = run.capitalisedName(address);
+  const raised =
+    term > getTerm(first)
+      ? cite(`${name} timed out ${timeLink(first)}, and each timeout raised its term.`, first, election)
+      : campaign.at(-1);
+  const text = `${name} reached ${run.name(stepDown.address)} ${timeLink(delivery)}, and its term ${term} deposed that leader.`;
+  return [cause, raised, cite(text, delivery, stepDown)];
+}
+
 /** Why a server asked for votes: the cause, then its timeout. */
 export function explainCampaign(election: Election, run: RaftHistory): RaftReason['sentences'] {
   const { address } = election;
@@ -93,7 +116,9 @@ export function explainCampaign(election: Election, run: RaftHistory): RaftReaso
     const text = `No server had won term ${getTerm(vote)} when ${run.name(address)} timed out again.`;
     return [explainLostTerm(getTerm(vote), start, run), cite(text, start, vote)];
   }
-  const text = `${name} timed out after ${formatElapsed(heartbeat, start)} without a heartbeat.`;
+  // After several timeouts, the silence is longer than any one of them.
+  const isRepeat = run.last('electionStarted', (entry) => isEarlier(entry) && entry.id > heartbeat.id) !== undefined;
+  const text = `${name} timed out ${isRepeat ? 'again, ' : ''}after ${formatElapsed(heartbeat, start)} without a heartbeat.`;
   const cause = explainTimeout(start, heartbeat, run);
   const end = run.get(cause.evidence[0]?.id ?? 0);
   // If the leader's step-down is the only cause, what led to that says more.

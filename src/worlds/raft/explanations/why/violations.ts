@@ -6,7 +6,7 @@ import { ruleParameters } from '../../model/parameters.ts';
 import type { RaftHistory, RaftReason, RaftTraceEntry } from '../../model/types.ts';
 import { getVotes, isServer } from './clusterHistory.ts';
 import { RULE_EXPLANATIONS } from './disabledRules.ts';
-import { explainElection } from './elections.ts';
+import { explainDisruption } from './elections.ts';
 import { explainFinishedWork, findDuplicateCompletion } from './jobs.ts';
 import { explainNoLeader } from './noLeader.ts';
 import { explainStaleRead } from './staleReads.ts';
@@ -39,7 +39,8 @@ export function explainViolation(
   const entry = run.get(violation.entryId);
   if (entry === undefined) return undefined;
   if (violation.id === 'leaderWithin') return explainNoLeader(run, violation.atMicros);
-  if (violation.id === 'leaderUndisturbed' && entry.kind === 'electionStarted') return explainElection(entry, run);
+  if (violation.id === 'leaderUndisturbed' && entry.kind === 'electionStarted')
+    return { sentences: explainDisruption(entry, run) };
   if (violation.id === 'eachJobTakesEffectOnce') {
     const repeated = findDuplicateCompletion(run, entry.id);
     return repeated && explainFinishedWork(repeated, run);

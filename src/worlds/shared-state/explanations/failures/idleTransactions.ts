@@ -287,8 +287,10 @@ function describeStuckLock({ fault, app, itemId, heldMs, isStillHeld }: StuckLoc
 
 function explainStuckLock({ fault, itemId, parameters: { idleTimeoutMs } }: StuckLock, harmId: string): string {
   const isCounter = itemId === undefined;
-  const event = fault.command.do === 'crash' ? 'crashed' : `was ${describeState(fault)}`;
+  const isCrash = fault.command.do === 'crash';
+  const event = isCrash ? 'crashed with its machine' : `was ${describeState(fault)}`;
+  const caveat = isCrash ? ' If only the process crashes, its connection closes, which frees the lock.' : '';
   const patience = idleTimeoutMs === 0 ? 'without a time limit' : `for up to ${formatExactMs(idleTimeoutMs)}`;
   const waiting = harmId === 'lockWaitMs' ? 'the other apps' : isCounter ? 'every like' : 'that job';
-  return `An app locks ${isCounter ? 'the count while it changes it' : 'a job while it works on it'}. One ${event} while it held that lock, and the database keeps a silent app’s lock ${patience}. So ${waiting} had to wait.`;
+  return `An app locks ${isCounter ? 'the count while it changes it' : 'a job while it works on it'}. One ${event} while it held that lock, and the database keeps a silent app’s lock ${patience}. So ${waiting} had to wait.${caveat}`;
 }

@@ -221,7 +221,7 @@ export const batchTooSmall: StreamsFailure = {
     const tripsMs = (getCostMs(parameters) - recordMs) * parameters.maxPollRecords;
     return {
       cause: `A poll returns at most ${formatCounted(parameters.maxPollRecords, 'record')}, and a record takes ${formatMs(recordMs)}. Each batch also costs ${formatMs(tripsMs)} of round trips, and with those the consumers can’t keep up.${rest}`,
-      explanation: `A consumer fetches at most ${formatCounted(parameters.maxPollRecords, 'record')} at a time, and waits for the network each time. That waiting took so much of its time that records piled up.`,
+      explanation: `A consumer takes at most ${formatCounted(parameters.maxPollRecords, 'record')} at a time, and waits for the network after each batch. That waiting took so much of its time that records piled up.`,
       fixes: [
         { id: 'larger-batch', changes: { maxPollRecords } },
         ...(isEnough ? [] : growWithBatch(run, parameters, maxPollRecords)),

@@ -74,25 +74,25 @@ export const fixTexts = {
     shows: ['INSERT INTO offsets', 'o.Last < offset'],
   },
   'smaller-batch': {
-    name: 'Fetch smaller batches',
-    phrase: 'Fetch fewer records at a time',
+    name: 'Poll smaller batches',
+    phrase: 'Take fewer records at a time',
     term: 'smaller batches',
     soThat: 'a consumer checks in sooner',
     steps:
-      'In Java, lower `max.poll.records` until a batch takes at most half the max poll interval. Confluent’s .NET consumer returns one record at a time, so it has no batch to shrink.',
-    price: 'The consumers spend more time fetching and reporting, so they get less done.',
+      'In Java, lower `max.poll.records` until a batch takes at most half the max poll interval. It limits what a poll returns, not what the client fetches. Confluent’s .NET consumer returns one record at a time, so it has no batch to shrink.',
+    price: 'Consumers that commit after each batch do so more often, so they get less done.',
     recipe: 'max-poll',
     shows: ['max-poll-records=50'],
   },
   'larger-batch': {
-    name: 'Fetch larger batches',
-    phrase: 'Fetch more records at a time',
+    name: 'Poll larger batches',
+    phrase: 'Take more records at a time',
     price:
       'A crash repeats more records. A batch must also still fit into the max poll interval when records are slow.',
   },
   'larger-batch-and-consumers': {
-    name: 'Fetch larger batches, and add consumers',
-    phrase: 'Fetch more records at a time, and add consumers',
+    name: 'Poll larger batches, and add consumers',
+    phrase: 'Take more records at a time, and add consumers',
     price: 'More consumers cost more, and a crash repeats more records. You can undo both changes.',
   },
   'consumer-per-partition': {

@@ -20,6 +20,7 @@ import {
   maxBy,
   type PeriodMs,
   SESSION_RANGE_MS,
+  SHORTEST_USUAL_SESSION_MS,
   withSession,
 } from './timing.ts';
 import { type HarmId, type StreamsEvidence, type StreamsFailure, type StreamsFix, WAITS } from './types.ts';
@@ -31,7 +32,14 @@ const ROUND_TRIPS_TO_REJOIN = 4;
 
 const COOPERATIVE: StreamsFix = { id: 'cooperative-assignor', changes: { assignor: 'cooperativeSticky' } };
 
-const CONSUMER_PROTOCOL_ADVICE = 'With Kafka 4’s `group.protocol=consumer`, a rebalance doesn’t stop the whole group.';
+/** In a group of one, a rebalance has nobody else to stop. */
+const hasSeveralConsumers = (run: StreamsEvidence): boolean =>
+  new Set(run.all('memberJoined').map(({ data }) => data.consumer)).size > 1;
+
+const getProtocolAdvice = (run: StreamsEvidence): string | undefined =>
+  hasSeveralConsumers(run)
+    ? 'With Kafka 4’s `group.protocol=consumer`, a rebalance doesn’t stop the whole group.'
+    : undefined;
 
 const WHEN_MEMBERS_CHANGE = 'When a consumer joins or leaves, the work is shared out again.';
 
@@ -180,7 +188,7 @@ export const slowRebalance: StreamsFailure = {
       fixes: getSlowRebalanceFixes(rebalance, run),
       advice:
         'Static members or the cooperative assignor keep the other members working, but the busy one’s own records wait in any case. Give the handler a timeout, or move long work out of the poll loop.',
-      adviceWithFixes: CONSUMER_PROTOCOL_ADVICE,
+      adviceWithFixes: getProtocolAdvice(run),
       expectedDelayMs: rebalance.durationMs,
     };
   },
@@ -214,6 +222,8 @@ type RestartRebalances = {
   readonly restarts: readonly Restart[];
   /** The rebalances between a restarting consumer's exit and its new join. */
   readonly rebalances: readonly Rebalance[];
+  /** One of them waited for a member that had crashed, and so had never left. */
+  readonly hasWaitedForOldMember: boolean;
   readonly hasStaticMembers: boolean;
   readonly sessionTimeoutMs: number;
 };
@@ -226,7 +236,17 @@ function findRestartRebalances(run: StreamsEvidence): RestartRebalances | undefi
     restarts.some(({ fromMs, rejoinMs }) => rebalance.toMs >= fromMs && rebalance.fromMs <= rejoinMs),
   );
   const { staticMembers, sessionTimeoutMs } = run.getParametersAt(first.fromMs);
-  return { restarts, rebalances, hasStaticMembers: staticMembers, sessionTimeoutMs };
+  const hasWaitedForOldMember = run
+    .all(
+      'memberRemoved',
+      ({ data }) =>
+        (data.reason === 'sessionTimeout' || data.reason === 'rebalanceTimeout') &&
+        run.first('crashed', isAt(data.consumer, 0)) !== undefined,
+    )
+    .some((removal) =>
+      rebalances.some(({ fromMs, toMs }) => getEntryMs(removal) > fromMs && getEntryMs(removal) <= toMs),
+    );
+  return { restarts, rebalances, hasWaitedForOldMember, hasStaticMembers: staticMembers, sessionTimeoutMs };
 }
 
 function restartsExplainHarm(facts: RestartRebalances, harmId: HarmId, run: StreamsEvidence): boolean {
@@ -245,23 +265,35 @@ export const restartRebalances: StreamsFailure = {
     if (facts === undefined || !restartsExplainHarm(facts, harmId, run)) return undefined;
     return {
       cause: describeRestartRebalances(facts),
-      explanation:
-        'A restarted consumer counted as a new one, so the group shared out the work all over again. Consumers have to give up parts of the stream for that, and records wait meanwhile.',
-      fixes: [findStaticMembershipFix(run), COOPERATIVE],
+      explanation: `A restarted consumer counted as a new one, so the group shared out the work all over again. ${facts.hasWaitedForOldMember ? 'It first waited for the old one to check in' : 'Consumers had to give up parts of the stream for that'}, and records waited meanwhile.`,
+      fixes: [
+        findStaticMembershipFix(run),
+        harmId !== 'revocations' && findShorterSessionFix(facts, run),
+        hasSeveralConsumers(run) && COOPERATIVE,
+      ],
       advice: getRestartAdvice(facts, harmId, run),
-      adviceWithFixes: CONSUMER_PROTOCOL_ADVICE,
+      adviceWithFixes: getProtocolAdvice(run),
       expectedDelayMs: getStandstillMs(facts.rebalances, run),
     };
   },
 };
+
+/** The group gives up on the old member after a session, however quick the restart was. */
+function findShorterSessionFix(facts: RestartRebalances, run: StreamsEvidence): StreamsFix | undefined {
+  if (!facts.hasWaitedForOldMember || facts.sessionTimeoutMs <= SHORTEST_USUAL_SESSION_MS) return undefined;
+  const heartbeatMs = Math.min(run.parameters.heartbeatMs, KAFKA_DEFAULTS.heartbeatMs);
+  return { id: 'shorter-session', changes: { sessionTimeoutMs: SHORTEST_USUAL_SESSION_MS, heartbeatMs } };
+}
 
 function describeRestartRebalances(facts: RestartRebalances): string {
   const { restarts, rebalances, hasStaticMembers, sessionTimeoutMs } = facts;
   const reason = hasStaticMembers
     ? `The members are static, but their session lasts only ${formatExactMs(sessionTimeoutMs)}.`
     : 'The members are not static, so a restarted consumer joins as a new member.';
-
-  return `${reason} For ${describePeriods(restarts, 'restart')}, the group had ${describePeriods(rebalances, 'rebalance')}.`;
+  const wait = facts.hasWaitedForOldMember
+    ? ' A crashed member doesn’t leave, so the group waited until it timed out.'
+    : '';
+  return `${reason} For ${describePeriods(restarts, 'restart')}, the group had ${describePeriods(rebalances, 'rebalance')}.${wait}`;
 }
 
 /** "3 restarts of up to 2 s". */
@@ -320,7 +352,7 @@ export const eagerRebalance: StreamsFailure = {
       explanation: `${WHEN_MEMBERS_CHANGE} For that, every consumer stops and gives up its whole share, even the parts that it gets back. Records wait meanwhile.`,
       fixes: [COOPERATIVE],
       advice: harmId === 'revocations' ? 'In this run, most of them had to move anyway.' : undefined,
-      adviceWithFixes: CONSUMER_PROTOCOL_ADVICE,
+      adviceWithFixes: getProtocolAdvice(run),
       expectedDelayMs: getStandstillMs(getRebalances(run), run),
     };
   },

@@ -1,13 +1,21 @@
 import { formatExactMs, formatMs, formatMsPair } from '#common/format/duration.ts';
 import { formatCounted } from '#common/format/format.ts';
 import { maxOf } from '#common/utils/math.ts';
-import { batchSizeFor, MINUTE_MS, roundDown, roundUp, SECOND_MS, timeoutFor } from '#engine/failures/formulas.ts';
+import { batchSizeFor, MINUTE_MS, roundDown, roundUp, timeoutFor } from '#engine/failures/formulas.ts';
 import { timeLink } from '#engine/narration/wording.ts';
 import { COORDINATOR } from '../../model/protocol/constants.ts';
 import { isOverloaded } from './capacity.ts';
 import { describeLimit, IDEMPOTENT } from './duplicates.ts';
 import { explainRemoval, findByTrigger, findRemovals, getBatch, type Removal } from './removals.ts';
-import { getExtraTripMs, getLongestBatchMs, KAFKA_DEFAULTS, maxBy, SESSION_RANGE_MS, withSession } from './timing.ts';
+import {
+  getExtraTripMs,
+  getLongestBatchMs,
+  KAFKA_DEFAULTS,
+  maxBy,
+  SESSION_RANGE_MS,
+  SHORTEST_USUAL_SESSION_MS,
+  withSession,
+} from './timing.ts';
 import { REMOVAL_HARMS, type StreamsEvidence, type StreamsFailure, type StreamsFix, WAITS } from './types.ts';
 
 /* The group's timeouts: too short for a healthy member, or too long for one that is gone. */
@@ -16,8 +24,6 @@ import { REMOVAL_HARMS, type StreamsEvidence, type StreamsFailure, type StreamsF
 const MAX_BATCH_INTERVAL_MS = 10 * MINUTE_MS;
 /** Kafka's manual keeps the heartbeat interval at or below a third of the session. */
 const HEARTBEATS_PER_SESSION = 3;
-/** Kafka's default session timeout before version 3.0. */
-const SHORTEST_USUAL_SESSION_MS = 10 * SECOND_MS;
 
 /** Of the batches that got consumers removed, the one with the slowest records. */
 function findSlowestBatch(removals: readonly Removal[], run: StreamsEvidence) {

@@ -19,6 +19,9 @@ export const KAFKA_DEFAULTS = {
   maxPollRecords: 500,
 } as const;
 
+/** Kafka's default session timeout before version 3.0. */
+export const SHORTEST_USUAL_SESSION_MS = 10 * SECOND_MS;
+
 /** The sessions that a broker accepts by default: `group.min.session.timeout.ms` and `group.max.session.timeout.ms`. */
 export const SESSION_RANGE_MS = { min: 6 * SECOND_MS, max: 30 * MINUTE_MS } as const;
 

@@ -169,7 +169,7 @@ const chooseBatch: StreamBeat = {
       if (now.saved < TURN.records)
         return {
           isMet: false,
-          text: `Too small: only ${now.saved} of ${TURN.records} are saved after ${formatMs(TURN.deadlineMs)}. The consumer keeps stopping to commit and fetch, so try a bigger batch.`,
+          text: `Too small: only ${now.saved} of ${TURN.records} are saved after ${formatMs(TURN.deadlineMs)}. The consumer keeps stopping to commit and poll, so try a bigger batch.`,
           highlight: [CONSUMER],
         };
       return {

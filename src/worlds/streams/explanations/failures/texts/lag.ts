@@ -175,7 +175,7 @@ export const lag = {
     symptoms: [
       'Kafka throughput dropped since we commit synchronously after each message',
       'The consumer is slow and falls behind, although the handler is fast and the CPU is idle',
-      'The lag grows since we fetch one record in each poll',
+      'The lag grows since each poll returns only one record',
       'An Event Hubs processor checkpoints after every event, and waits for Blob Storage each time',
       'A Kinesis (KCL) reader is slow, and waits for DynamoDB to save a checkpoint after each record',
     ],

@@ -3,6 +3,7 @@ import { formatCounted } from '#common/format/format.ts';
 import type { Diagnosis, FixReport } from '#engine/narration/fix.ts';
 import type { RecordedViolation } from '#engine/narration/runHistory.ts';
 import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { isIncompleteReplay, NO_HARM_IN_PART } from '#engine/simulation/log-evidence/incompleteReplay.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { accept, refuse } from '#engine/simulation/scenarios/validation.ts';
 import { type FixOptions, findFixes } from '#runs/analysis/fixes/findFixes.ts';
@@ -84,7 +85,9 @@ export const fixesCommand: CliCommand = async (context) => {
     );
     return accept(status);
   }
-  const noViolation = `This run ${invariantId === undefined ? 'violates no guarantee' : `does not violate ${invariantId}`}.`;
+  const noViolation = isIncompleteReplay(loaded.value.scenario)
+    ? NO_HARM_IN_PART
+    : `This run ${invariantId === undefined ? 'violates no guarantee' : `does not violate ${invariantId}`}.`;
   for (const [index, answer] of answers.entries()) {
     const side = sides.value[index]!;
     const notes = answer.violations.length === 0 && answer.failures.length === 0 ? [noViolation] : [];

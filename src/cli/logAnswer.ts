@@ -3,6 +3,7 @@ import type { PageId } from '#engine/failures/failureTexts.ts';
 import type { Diagnosis } from '#engine/narration/fix.ts';
 import { quote } from '#engine/simulation/log-evidence/describeFinding.ts';
 import { describeLog } from '#engine/simulation/log-evidence/describeLog.ts';
+import { suggestsVisibilityTimeout } from '#engine/simulation/log-evidence/finding.ts';
 import { isIncompleteReplay } from '#engine/simulation/log-evidence/incompleteReplay.ts';
 import type { Problem, Scenario } from '#engine/simulation/scenarios/types.ts';
 import { accept } from '#engine/simulation/scenarios/validation.ts';
@@ -93,9 +94,7 @@ const MAX_ROUNDING_MS = 1_000;
 function hasEvidenceForFixes({ waits, errors, findings }: LogReport): boolean {
   const hasHelpfulRetries = errors.some(({ recoveredCount }) => recoveredCount > 0);
   const hasBacklog = waits !== null && (waits.longestMs > MAX_ROUNDING_MS || waits.waitingCount > 0);
-  const hasOverlaps = findings.some((finding) => 'overlapCount' in finding && finding.overlapCount > 0);
-  const hasExpiredLocks = findings.some((finding) => 'expiredLockCount' in finding);
-  return hasHelpfulRetries || hasBacklog || hasOverlaps || hasExpiredLocks;
+  return hasHelpfulRetries || hasBacklog || findings.some(suggestsVisibilityTimeout);
 }
 
 /** Nothing is simulated unless the log measures something that a setting can change. */

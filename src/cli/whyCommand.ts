@@ -4,6 +4,7 @@ import type { Answer, WhySubject } from '#engine/narration/why.ts';
 import { plainText } from '#engine/narration/wording.ts';
 import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { isIncompleteReplay, NO_HARM_IN_PART } from '#engine/simulation/log-evidence/incompleteReplay.ts';
 import { isAddress } from '#engine/simulation/scenarios/addresses.ts';
 import type { Checked, Scenario, World } from '#engine/simulation/scenarios/types.ts';
 import { accept, describeValue, refuse } from '#engine/simulation/scenarios/validation.ts';
@@ -65,7 +66,9 @@ export const whyCommand: CliCommand = async (context) => {
     ...output.value,
     origin: { args: context.args, world, side, keepNames },
   }));
-  const noHarm = `Nothing went wrong in ${atOption === undefined ? 'this run' : `the first ${formatDuration(atMicros)}`}.`;
+  const noHarm = isIncompleteReplay(scenario)
+    ? NO_HARM_IN_PART
+    : `Nothing went wrong in ${atOption === undefined ? 'this run' : `the first ${formatDuration(atMicros)}`}.`;
   const isAnswered = answers.some((answer) => answer !== undefined);
   const isJson = flags.has('--json');
   // An empty answer about a misspelled name would look like a healthy run.

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { INCOMPLETE_REPLAY } from '#engine/simulation/log-evidence/incompleteReplay.ts';
+import { INCOMPLETE_REPLAY, NO_HARM_IN_PART } from '#engine/simulation/log-evidence/incompleteReplay.ts';
 import { runCli } from '../support/runCli.ts';
 import { at, START_MS, toJsonLines } from '../tools/log-parser/parsedLog.ts';
 
@@ -139,6 +139,16 @@ describe('a log', () => {
     const { stdout: link } = await runCli(['link', '-'], log);
     const { status, stderr } = await runCli(['run', link.trim(), '--fail-on-broken']);
     expect([status, stderr.includes(INCOMPLETE_REPLAY)]).toEqual([expected, expected === 2]);
+  });
+
+  test.each(['why', 'fixes'])('%s doesn’t call an incomplete log’s link healthy', async (command) => {
+    const { stdout: link } = await runCli(['link', '-'], readCase('second-outcome.csv'));
+    expect((await runCli([command, link.trim()])).stderr).toContain(NO_HARM_IN_PART);
+  });
+
+  test('fails if it has a failure beside a status that we must ask about', async () => {
+    const log = toCsv(`j8,${at(0)},${at(400)},kaput\nj9,${at(0)},${at(400)},failed`);
+    expect((await runCli(['run', '-', '--fail-on-broken'], log)).status).toBe(1);
   });
 
   test('fails if it has a failure, whatever else is left out', async () => {

@@ -1,3 +1,4 @@
+import { withoutVisibilityTimeout } from '#engine/simulation/log-evidence/finding.ts';
 import type { Problem } from '#engine/simulation/scenarios/types.ts';
 import { type ImportQuestion, LogParseError, UnknownFormatError } from './file/logParseError.ts';
 import { type OnProgress, scaleProgress } from './file/progress.ts';
@@ -99,16 +100,19 @@ export function readLog(
   const group = () => {
     const parsed = parse();
     unreadText = undefined;
-    const { attempts, clockFormat, report, findings = [] } = parsed;
+    const { attempts, clockFormat, report, findings = [], refusal } = parsed;
     onProgress(0.8);
     const parsedJobs = buildJobs(attempts, warnings);
     const facts = gatherFacts(parsed, parsedJobs);
     const jobs = toStartedJobs(parsedJobs, facts.fates, warnings);
-    return { jobs: { ...jobs, findings: [...findings, ...jobs.findings] }, facts, clockFormat, report };
+    const lacksTimeout = parsed.missingSettings?.includes('visibilityTimeout');
+    const own = lacksTimeout ? jobs.findings.map(withoutVisibilityTimeout) : jobs.findings;
+    return { jobs: { ...jobs, findings: [...findings, ...own] }, facts, clockFormat, report, refusal };
   };
   try {
-    const { jobs, facts, clockFormat, report } = group();
+    const { jobs, facts, clockFormat, report, refusal } = group();
     logReport = createReport(facts, jobs.findings);
+    if (refusal) throw refusal;
     onProgress(0.9);
     return { ok: true, columns, log: buildLog(jobs, warnings, clockFormat), logReport, report, warnings };
   } catch (error) {

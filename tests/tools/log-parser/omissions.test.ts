@@ -1,6 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { isIncompleteReplay } from '#engine/simulation/log-evidence/incompleteReplay.ts';
+import { createScenarioFromLog, importLog } from '#tools/log-parser/index.ts';
+import { withOtherFiles } from '#tools/log-parser/otherFiles.ts';
 import { readLog } from '#tools/log-parser/readLog.ts';
 import { describeLogReport } from '#tools/log-parser/report/describeReport.ts';
 import { at, parse, toJsonLines } from './parsedLog.ts';
@@ -63,4 +66,11 @@ test('reads a CSV whose first column is PK, which is how a ZIP file begins', () 
 test('names the rows that it can’t read', () => {
   const text = toJsonLines(ROWS).replace('\n', '\nThe worker restarts\n');
   expect(parse(text).logReport.caveats).toContainEqual({ kind: 'unreadRows', count: 1, firstLine: 2 });
+});
+
+test('keeps the notice about other files in the report and in the replay', () => {
+  const log = withOtherFiles(importLog(toJsonLines(ROWS.slice(0, 2))), 'a.log', ['b.log']);
+  if (!log.ok) throw new Error(log.problem.sentence);
+  expect(describeLogReport(log.report).omissions).toEqual([expect.stringContaining('b.log')]);
+  expect(isIncompleteReplay(createScenarioFromLog(log.played, log.settings))).toBe(true);
 });

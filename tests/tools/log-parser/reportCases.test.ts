@@ -266,3 +266,35 @@ describe('RQ', () => {
     expect(names).toEqual(['shop.mail.flush', 'shop.search.index']);
   });
 });
+
+describe('a diagnosis', () => {
+  const describeCase = (name: string) => describeLogReport(readReport(name));
+
+  test('leads with the error that jobs ended with, not the shutdown before it', () => {
+    const { errors } = readReport('sidekiq-shutdown-leads.log');
+    const shutdown = errors.find(({ pageId }) => pageId === PAGE_IDS.shutdown)!;
+    expect(listFates(shutdown.lastFates)).toEqual({});
+    expect(describeCase('sidekiq-shutdown-leads.log').opening[1]).not.toContain(shutdown.message);
+  });
+
+  test('names no visibility timeout for Sidekiq, but for a table', () => {
+    const listPages = (log: ImportedLog) => describeLogReport(log.report).findings.map(({ pageId }) => pageId);
+    expect(listPages(read(readText('sidekiq-no-visibility-timeout.log')))).not.toContain(PAGE_IDS.expiredLock);
+    expect(listPages(read(readText('../diagnoses/ran-twice.csv')))).toContain(PAGE_IDS.expiredLock);
+  });
+
+  test.each([
+    ['celery-logged-then-retried.log', 2],
+    ['sidekiq-late-backtrace.log', 1],
+  ])('of %s has %i errors, each with its jobs', (name, count) => {
+    expect(readReport(name).errors.map(({ jobCount }) => jobCount > 0)).toEqual(Array(count).fill(true));
+  });
+
+  test('names both reasons for a Sidekiq job that starts again without an end', () => {
+    expect(describeCase('sidekiq-iterable.log').errors[0]!.sentences).toMatch(/killed.*max_iteration_runtime/);
+  });
+
+  test('takes Laravel’s word that a job timed out', () => {
+    expect(readReport('laravel-timed-out.log').errors).toMatchObject([{ kind: 'failure', pageId: PAGE_IDS.timeLimit }]);
+  });
+});

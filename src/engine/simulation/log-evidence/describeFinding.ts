@@ -40,7 +40,7 @@ function describeRepeats(finding: RepeatFinding): FindingText {
   const what = kind === 'completedTwice' ? `completed ${times}` : 'started again without having failed';
   const fact = `In your log, ${formatCounted(jobCount, 'job was', 'jobs were')} ${what}${formatExample(finding)}.`;
   const idempotency = 'A log can’t show whether a job is idempotent, so check for duplicate effects.';
-  if (overlapCount < jobCount / 2)
+  if (finding.lacksVisibilityTimeout || overlapCount < jobCount / 2)
     return {
       failureId: 'redelivery',
       fact,
@@ -65,7 +65,7 @@ function describeClass(finding: ClassFinding): FindingText {
   const name = jobClass === undefined ? 'one job class' : quote(jobClass);
   const sameError = error === undefined ? '' : `The error was always ${quote(error)}. `;
   const fact = `In your log, ${name} never succeeds. It failed all ${formatCounted(attemptCount, 'attempt')} at ${formatCounted(jobCount, 'job')}${formatExample(finding)}.`;
-  if (expiredLockCount > attemptCount / 2)
+  if (!finding.lacksVisibilityTimeout && expiredLockCount > attemptCount / 2)
     return {
       failureId: 'visibility-too-short',
       fact,
@@ -100,7 +100,7 @@ function describeShutdown(finding: ShutdownFinding): FindingText {
     fact,
     cause: `${waited} before the work was done.${needed}`,
     advice:
-      'Raise the worker’s shutdown timeout and the platform’s grace period above your longest job, or split long jobs into shorter ones. A retry starts from the beginning, so make the job safe to run twice.',
+      'Raise the platform’s grace period, and the worker’s shutdown timeout if it has one, above your longest job, or split long jobs into shorter ones. A retry starts from the beginning, so make the job safe to run twice.',
   };
 }
 

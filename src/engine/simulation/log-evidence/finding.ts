@@ -8,6 +8,8 @@ type Common = {
   /** An example's number in the run. Left out if it is outside the part that plays. */
   readonly exampleJob?: number;
   readonly exampleId?: string;
+  /** The log's system has no such setting. A link keeps only a finding's numbers. */
+  readonly lacksVisibilityTimeout?: 1;
 };
 
 /** `startedTwice`: a job started again while it was running or after it was done, but wasn't completed twice. */
@@ -58,6 +60,13 @@ export type LogFinding = RepeatFinding | ClassFinding | ShutdownFinding | QueueF
 
 export const isRepeatFinding = (finding: LogFinding): finding is RepeatFinding =>
   finding.kind === 'completedTwice' || finding.kind === 'startedTwice';
+
+export const withoutVisibilityTimeout = (finding: LogFinding): LogFinding =>
+  suggestsVisibilityTimeout(finding) ? { ...finding, lacksVisibilityTimeout: 1 } : finding;
+
+export const suggestsVisibilityTimeout = (finding: LogFinding): boolean =>
+  !finding.lacksVisibilityTimeout &&
+  (isRepeatFinding(finding) ? finding.overlapCount > 0 : 'expiredLockCount' in finding);
 
 export const QUOTING_FIELDS: readonly string[] = ['exampleId', 'jobClass', 'error'];
 

@@ -20,6 +20,7 @@ import {
   type ImportResult,
   type QueuePolicy,
 } from '#tools/log-parser/index.ts';
+import { withOtherFiles } from '#tools/log-parser/otherFiles.ts';
 import { describeScope, getReplayLabel } from '#tools/log-parser/replayScope.ts';
 import { loadCatalogue } from '../../state/catalogues.ts';
 import { useFileDialog } from '../../state/fileDialog.ts';
@@ -52,10 +53,14 @@ export function LogReview({ logFile: given, firstResult, notice, onClose }: LogR
   const setChoices = (next: ImportChoices) => correct({ choices: next });
   // Not a correction: each time, names stay out of links until the user says otherwise.
   const [keepNames, setKeepNames] = useState(false);
-  const { result, isReading, progress } = useLogImport(
-    given.bytes,
-    choices,
-    choices === NO_CORRECTIONS.choices ? firstResult : undefined,
+  const {
+    result: read,
+    isReading,
+    progress,
+  } = useLogImport(given.bytes, choices, choices === NO_CORRECTIONS.choices ? firstResult : undefined);
+  const result = useMemo(
+    () => (read && given.leftOut ? withOtherFiles(read, given.name, given.leftOut) : read),
+    [read, given],
   );
   const imported = result?.ok ? result : undefined;
   const log = imported?.played;
@@ -113,7 +118,7 @@ export function LogReview({ logFile: given, firstResult, notice, onClose }: LogR
       }
     >
       {notice}
-      {given.leftOut && <p className={styles.notice}>{describeOtherFiles(given.name, given.leftOut)}</p>}
+      {given.leftOut && !report && <p className={styles.notice}>{describeOtherFiles(given.name, given.leftOut)}</p>}
       {report && <Report name={given.name} report={report} />}
       <section className={styles.replay}>
         {report && <h3>Replay</h3>}

@@ -1,6 +1,7 @@
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import { timeLink } from '#engine/narration/wording.ts';
 import type { Micros } from '#engine/simulation/kernel/types.ts';
+import { isIncompleteReplay, NO_HARM_IN_PART } from '#engine/simulation/log-evidence/incompleteReplay.ts';
 import type { StageChoice } from '#engine/simulation/scenarios/linkFormat.ts';
 import type { Scenario, SideName } from '#engine/simulation/scenarios/types.ts';
 import type { ShrunkRun } from '#runs/analysis/worker.ts';
@@ -44,7 +45,8 @@ export function Why({ query, sceneController, place, onOpen }: WhyProps) {
   const { about, answer, isLoading, hasFailed, scenario, side } = query;
   const score = query.status?.kind === 'score' ? query.status : undefined;
   const isPlayground = useSession((state) => state.isPlayground);
-  const noHarm = isPlayground ? 'Nothing has gone wrong lately.' : 'Nothing has gone wrong so far.';
+  const noHarmInRun = isPlayground ? 'Nothing has gone wrong lately.' : 'Nothing has gone wrong so far.';
+  const noHarm = isIncompleteReplay(scenario) ? NO_HARM_IN_PART : noHarmInRun;
   const id = useId();
   const card = useRef<HTMLElement>(null);
   const hasAnswer = answer !== undefined || score !== undefined;

@@ -1,5 +1,6 @@
 import type { Diagnosis } from '#engine/narration/fix.ts';
 import { findJobEvidence, isRetryUnproven } from '#engine/simulation/log-evidence/errorGroup.ts';
+import { getLogFindings } from '#engine/simulation/log-evidence/finding.ts';
 import type { Harm } from '#engine/simulation/scenarios/harm.ts';
 import { getReplayOff } from '#engine/simulation/scenarios/logReplay.ts';
 import { getHarmRules } from '#worlds/registry/harms.ts';
@@ -63,7 +64,9 @@ export function withoutAssumedRetries(baseline: Baseline, trial: Trial): Trial {
 /** For a log's replay, only the diagnoses with a fix for something that the log measures. */
 export function keepMeasured(seen: RunSummary, diagnoses: readonly Diagnosis[]): readonly Diagnosis[] {
   if (!isLogReplay(seen)) return diagnoses;
+  const lacksTimeout = getLogFindings(seen.scenario).some(({ lacksVisibilityTimeout }) => lacksVisibilityTimeout);
   return diagnoses
+    .filter(({ failure }) => !lacksTimeout || failure?.id !== 'visibility-too-short')
     .filter(({ failure, fixes }) => fixes.length > 0 && MEASURED_FAILURE_IDS.includes(failure?.id ?? ''))
     .map(({ harm, ...diagnosis }) => ({ ...diagnosis, harm: harm && `In the replay: ${harm}` }));
 }

@@ -8,6 +8,9 @@ type SkippedLines = {
   readonly firstLine: number;
 };
 
+/** A table's cell, with its column's name. */
+export type Cell = { readonly column: string; readonly value: string };
+
 /** Accounts for a file's input: `used` and the counts in `skipped` add up to `total`. */
 export type ImportReport = {
   /** What the file was read as: "Celery", "a table", "Jaeger traces". */
@@ -17,7 +20,7 @@ export type ImportReport = {
   readonly used: number;
   readonly skipped: readonly SkippedLines[];
   /** The lines, rows or spans that may hide a job's failure, because they were skipped or only partly read. */
-  readonly unusedFailures: { readonly count: number; readonly firstLine: number } | undefined;
+  readonly unusedFailures: { readonly count: number; readonly firstLine: number; readonly cell?: Cell } | undefined;
 };
 
 /** Sentences that account for every line, row or span of the file. */

@@ -1,5 +1,6 @@
 import type { LogFinding } from '#engine/simulation/log-evidence/finding.ts';
 import type { NextRetry } from '#engine/simulation/log-evidence/nextRetry.ts';
+import type { LogParseError } from '../file/logParseError.ts';
 import type { ClockFormat } from '../values/dates.ts';
 import type { Disposal } from '../values/disposal.ts';
 import type { ImportReport } from './importReport.ts';
@@ -55,6 +56,8 @@ export type ParsedAttempt = {
   readonly nextRetry?: NextRetry | undefined;
   /** The delay that it announces for that retry. */
   readonly retryInMs?: number | undefined;
+  /** Roughly that delay, from a notice or a due time. It only tells when the retry is overdue. */
+  readonly retryWaitMs?: number | undefined;
   readonly worker?: string | undefined;
   /** The process, if `worker` is one of its threads. */
   readonly process?: string | undefined;
@@ -85,6 +88,8 @@ export const hasTime = ({ arrivedMs, startedMs, endedMs }: ParsedAttempt): boole
 /** An attempt from one row of a table. `dueMs` is the earliest time at which a deferred job may start. */
 export type RowAttempt = ParsedAttempt & { readonly line: number; readonly dueMs?: number | undefined };
 
+export type QueueSetting = 'visibilityTimeout' | 'timeLimit';
+
 /** What was read from a file. */
 export type ParsedAttempts = {
   readonly attempts: readonly ParsedAttempt[];
@@ -95,6 +100,9 @@ export type ParsedAttempts = {
   readonly findings?: readonly LogFinding[];
   /** Some starts and ends have no id, so their order pairs them. */
   readonly isPairedByOrder?: boolean;
+  readonly missingSettings?: readonly QueueSetting[] | undefined;
+  /** What the user must answer before the log can be replayed. The other rows still get their report. */
+  readonly refusal?: LogParseError | undefined;
   /** Only a text log has them. */
   readonly errorLines?: ErrorLines;
 };

@@ -1,4 +1,4 @@
-import type { ImportReport } from './importReport.ts';
+import type { Cell, ImportReport } from './importReport.ts';
 
 type Tally = { count: number; firstLine: number };
 
@@ -11,14 +11,16 @@ const addLine = (tally: Tally | undefined, line: number): Tally => ({
 export class ReportBuilder {
   private readonly skipped = new Map<string, Tally>();
   private readonly doubtfulLines = new Set<number>();
+  private firstCell: { readonly line: number; readonly cell: Cell } | undefined;
 
   skip(reason: string, line: number, mayHideFailure = false): void {
     this.skipped.set(reason, addLine(this.skipped.get(reason), line));
     if (mayHideFailure) this.doubt(line);
   }
 
-  /** Notes a line that may hide a job's failure, whether or not the rest of it is used. */
-  doubt(line: number): void {
+  /** Notes a line that may hide a job's failure, whether or not the rest of it is used. `cell` is the reason. */
+  doubt(line: number, cell?: Cell): void {
+    if (cell) this.firstCell ??= { line, cell };
     this.doubtfulLines.add(line);
   }
 
@@ -39,7 +41,9 @@ export class ReportBuilder {
       .map(([reason, tally]) => ({ reason, ...tally }))
       .sort((a, b) => b.count - a.count);
     const used = skipped.reduce((rest, { count }) => rest - count, total);
-    const unusedFailures = [...this.doubtfulLines].reduce<Tally | undefined>(addLine, undefined);
+    const doubts = [...this.doubtfulLines].reduce<Tally | undefined>(addLine, undefined);
+    const { line, cell } = this.firstCell ?? {};
+    const unusedFailures = cell && doubts && line === doubts.firstLine ? { ...doubts, cell } : doubts;
     return { format, unit, total, used, skipped, unusedFailures };
   }
 }

@@ -14,6 +14,7 @@ import { ClassTally } from './classTally.ts';
 import { findSuccess, getFate, hasEnded, hasFailed, hasRun, type TrackedJob } from './jobFates.ts';
 import { JobIndex } from './jobIndex.ts';
 import { type Caveat, countUndone, type LogReport, sumCounts } from './logReport.ts';
+import { findOverdueRetries } from './overdueRetries.ts';
 import { findSpan, type Span } from './remarks.ts';
 import { summarizeErrors } from './summarizeErrors.ts';
 
@@ -127,6 +128,7 @@ export function gatherFacts(parsed: ParsedAttempts, jobs: ParsedJobs) {
   const noEnd = [...tallies.values()].flatMap(({ tracked: own, longestMs }) =>
     own.flatMap((job) => listUnended(job, longestMs ?? 0, span!.toMs, latestArrivalMs)),
   );
+  const waits = measureWaits(jobs);
   return {
     format: parsed.attempts.length === 0 ? null : parsed.report.format,
     clockFormat: parsed.clockFormat,
@@ -136,13 +138,14 @@ export function gatherFacts(parsed: ParsedAttempts, jobs: ParsedJobs) {
     fates: new Map(Array.from(index.tracked, ([group, { fate }]) => [group, fate])),
     tallies,
     occurrences: { failure: failures, line: others, noEnd },
-    waits: measureWaits(jobs),
-    caveats: listCaveats(parsed, tracked),
+    waits,
+    missingSettings: parsed.missingSettings ?? [],
+    caveats: [...findOverdueRetries(tracked, endMs, waits?.longestMs ?? 0), ...listCaveats(parsed, tracked)],
   };
 }
 
 export function createReport(facts: LogFacts, findings: readonly LogFinding[]): LogReport {
-  const { format, span = { fromMs: 0, toMs: 0 }, tallies, waits } = facts;
+  const { format, span = { fromMs: 0, toMs: 0 }, tallies, waits, missingSettings } = facts;
   const clock = { ...createClock(span.fromMs, facts.clockFormat), zeroMs: 0 };
   // Without dates, only the day's number tells a long log's times apart.
   const countsDays = !clock.hasDate && span.toMs - span.fromMs >= DAY_MS;
@@ -157,7 +160,7 @@ export function createReport(facts: LogFacts, findings: readonly LogFinding[]): 
     ...sumCounts(classes),
     waits,
     classes: classes.sort((a, b) => countUndone(b) - countUndone(a) || b.jobCount - a.jobCount),
-    errors: summarizeErrors(facts.occurrences, { span, tallies, formatPeriod }),
+    errors: summarizeErrors(facts.occurrences, { span, tallies, missingSettings, formatPeriod }),
     findings,
     isIncomplete: facts.caveats.filter(isOmission).some(mayHideFailure),
     caveats: facts.caveats,

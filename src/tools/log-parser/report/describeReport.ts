@@ -11,7 +11,6 @@ import {
   type Caveat,
   type ClassRow,
   countDone,
-  countUndone,
   FATES,
   type Fate,
   type JobCounts,
@@ -140,9 +139,14 @@ function describeOutcome(error: ReportedError): string | undefined {
   return `${jobs}: ${hasOneFate ? outcome.replace(/^\S+ /, jobCount > 1 ? 'all ' : '') : outcome}.`;
 }
 
-function findAdvice({ kind, pageId, fates }: ReportedError): string | undefined {
+function findAdvice({ kind, pageId, fates, retriedCount }: ReportedError, format: string | null): string | undefined {
+  // lib/sidekiq/job/iterable.rb and job_logger.rb, in Sidekiq 8.1.9.
+  if (kind === 'noEnd' && format === 'Sidekiq' && retriedCount > 0)
+    return 'Either a worker was killed, or an iterable job reached max_iteration_runtime, which queues it again and logs no end.';
   if (kind === 'noEnd') return 'Look for a worker that was killed, or for work that hangs.';
-  return ADVICE[pageId ?? ''] ?? (fates.kept > 0 ? 'Fix the cause, and then retry from the dead set.' : undefined);
+  return (
+    ADVICE[pageId ?? ''] ?? (fates.kept > 0 ? 'Fix the cause, and then retry the jobs that were kept.' : undefined)
+  );
 }
 
 function getMessage({ kind, message, classes }: ReportedError): string {
@@ -152,7 +156,7 @@ function getMessage({ kind, message, classes }: ReportedError): string {
   );
 }
 
-function describeError(error: ReportedError, showsAll: boolean): ErrorText {
+function describeError(error: ReportedError, format: string | null, showsAll: boolean): ErrorText {
   const { count, example, companions, classes, period, firstLine, remark, pageId } = error;
   const line = firstLine !== null && `line ${formatCount(firstLine)}`;
   return {
@@ -166,7 +170,9 @@ function describeError(error: ReportedError, showsAll: boolean): ErrorText {
       .map((other) => `${formatCount(other.count)}× ${other.message}`),
     classes: classes.length === 0 ? 'No job' : classes.some((name) => name !== null) ? formatClasses(classes) : '',
     place: [period && formatPeriod(period), line].filter(Boolean).join(', '),
-    sentences: [describeOutcome(error), remark && describeRemark(remark), findAdvice(error)].filter(Boolean).join(' '),
+    sentences: [describeOutcome(error), remark && describeRemark(remark), findAdvice(error, format)]
+      .filter(Boolean)
+      .join(' '),
     pageId,
   };
 }
@@ -227,11 +233,14 @@ function describeWaits({ waits }: LogReport): string | undefined {
   return `Jobs typically waited ${formatMs(waits.typicalMs)} before they started, and at most ${formatMs(waits.longestMs)}.${waiting}`;
 }
 
-/** The most frequent error is often harmless, so the one that did most harm is named first. */
+const countStuck = ({ lastFates: { failed, kept, discarded, noEnd } }: ReportedError): number =>
+  failed + kept + discarded + noEnd;
+const countLeftUndone = (error: ReportedError): number => countStuck(error) + error.lastFates.waitingForRetry;
+
+/** The most frequent error is often harmless, so the one that most jobs ended with is named first. */
 function findWorst({ errors }: LogReport): ReportedError | undefined {
   const harmful = errors.filter((error) => error.kind !== 'line' && countUnfinished(error) > 0);
-  const countStuck = (error: ReportedError) => countUndone(error) + error.fates.noEnd;
-  return harmful.toSorted((a, b) => countStuck(b) - countStuck(a) || countUnfinished(b) - countUnfinished(a))[0];
+  return harmful.toSorted((a, b) => countStuck(b) - countStuck(a) || countLeftUndone(b) - countLeftUndone(a))[0];
 }
 
 /** A real message says more than one with masks. The list of errors has it in full. */
@@ -288,7 +297,7 @@ export function describeLogReport(report: LogReport, showsAll = false): ReportTe
     opening: [describeJobs(report), ...leads.filter((lead) => typeof lead === 'string').slice(0, 2)],
     table,
     waits: describeWaits(report),
-    errors: shownErrors.map((error) => describeError(error, showsAll)),
+    errors: shownErrors.map((error) => describeError(error, format, showsAll)),
     noErrors: errors.length > 0 || isIncomplete ? undefined : noErrors,
     findings: findings.map(describeFinding).map(({ fact, cause, advice, failureId }) => ({
       text: `${fact} ${cause} ${advice}`,

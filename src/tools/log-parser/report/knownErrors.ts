@@ -1,3 +1,4 @@
+import type { QueueSetting } from '../formats/parsedAttempt.ts';
 import { hasExpiredLock, isShutdownError } from '../values/errorMessages.ts';
 import type { Remark, ReportedError } from './logReport.ts';
 
@@ -9,7 +10,7 @@ import type { Remark, ReportedError } from './logReport.ts';
  */
 
 const TIME_LIMIT =
-  /Hard time limit \(|TimeLimitExceeded|JobTimeoutException|TimeoutExceededException|Oban\.TimeoutError|FunctionTimeoutException|Timeout value of .* exceeded by function|^Task timed out\b|^\S+\\\S+ has timed out\./;
+  /Hard time limit \(|TimeLimitExceeded|JobTimeoutException|TimeoutExceededException|Oban\.TimeoutError|FunctionTimeoutException|Timeout value of .* exceeded by function|^(?:Task|Job) timed out\b|^\S+\\\S+ has timed out\./;
 const UNKNOWN_JOB_TYPE =
   /Received unregistered task of type|\bNotRegistered\b|UnknownJobClassError|Invalid attribute name: |Job is incomplete class|\bunknown worker: |^SKIP \w+:\/\//;
 /** Ruby says this of any class, so it counts only if it names the job's own. */
@@ -43,13 +44,16 @@ export function findPageId(
     retriedCount,
     recoveredCount,
   }: Pick<ReportedError, 'classes' | 'remark' | 'retriedCount' | 'recoveredCount'>,
+  missingSettings: readonly QueueSetting[],
 ) {
   const isUnknownType = (message: string) =>
     UNKNOWN_JOB_TYPE.test(message) || classes.includes(MISSING_CONSTANT.exec(message)?.[1] ?? '');
   if (messages.some(isUnknownType)) return PAGE_IDS.unknownJobType;
-  if (messages.some((error) => hasExpiredLock({ error }))) return PAGE_IDS.expiredLock;
+  const hasLocks = !missingSettings.includes('visibilityTimeout');
+  if (hasLocks && messages.some((error) => hasExpiredLock({ error }))) return PAGE_IDS.expiredLock;
   // A row that never appears may have been deleted instead.
   if (MISSING_ROW.test(messages[0]!) && recoveredCount > retriedCount / 2) return PAGE_IDS.uncommittedRow;
   if (messages.some(isShutdownError)) return PAGE_IDS.shutdown;
+  if (missingSettings.includes('timeLimit')) return null;
   return messages.some((message) => TIME_LIMIT.test(message)) || isNearLimit(remark) ? PAGE_IDS.timeLimit : null;
 }

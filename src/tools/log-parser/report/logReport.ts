@@ -46,6 +46,8 @@ export type ReportedError = JobCounts & {
   readonly period: Period | null;
   /** Those with the most jobs come first. */
   readonly classes: readonly (string | null)[];
+  /** The fates of the jobs whose last attempt had this error. */
+  readonly lastFates: FateCounts;
   /** The jobs that had another attempt after this error, and those of them that succeeded. */
   readonly retriedCount: number;
   readonly recoveredCount: number;

@@ -1,4 +1,5 @@
 import { countWhere } from '../collections/lists.ts';
+import type { QueueSetting } from '../formats/parsedAttempt.ts';
 import { groupBy, groupByTemplate, hideCredentials } from '../values/messageTemplates.ts';
 import type { Occurrence } from './attachErrors.ts';
 import type { ClassTally } from './classTally.ts';
@@ -17,6 +18,7 @@ export type Occurrences = { readonly [kind in ReportedError['kind']]: readonly O
 export type LogContext = {
   readonly span: Span;
   readonly tallies: ReadonlyMap<string | null, ClassTally>;
+  readonly missingSettings: readonly QueueSetting[];
   formatPeriod(span: Span | undefined): Period | null;
 };
 
@@ -66,12 +68,12 @@ function findExample({ message, items }: Group): ReportedError['example'] {
   return message === null || text === message ? null : { message: text, count: same.length };
 }
 
+const isRetried = ({ job, attempt }: Occurrence): boolean =>
+  attempt !== undefined && hasRun(attempt) && job!.attempts.findLast(hasRun) !== attempt;
+
 /** Attempts from before a job first had the error aren't its retries. */
 function listRetried(items: readonly Occurrence[]): readonly TrackedJob[] {
-  const retried = items.filter(
-    ({ job, attempt }) => attempt && job!.attempts.findLast(hasRun) !== attempt && hasRun(attempt),
-  );
-  return [...new Set(retried.map(({ job }) => job!))];
+  return [...new Set(items.filter(isRetried).map(({ job }) => job!))];
 }
 
 function summarize(group: Group, log: LogContext): ReportedError {
@@ -101,11 +103,16 @@ function summarize(group: Group, log: LogContext): ReportedError {
     classes,
     jobCount: jobs.length,
     fates: countFates(jobs),
+    lastFates: countFates(items.filter((item) => item.attempt && !isRetried(item)).map(({ job }) => job!)),
     retriedCount: retried.length,
     recoveredCount,
     unstartedCount: kind === 'failure' ? countWhere(jobs, isUnstarted) : 0,
     remark,
-    pageId: findPageId(messages, { classes, remark, retriedCount: retried.length, recoveredCount }),
+    pageId: findPageId(
+      messages,
+      { classes, remark, retriedCount: retried.length, recoveredCount },
+      log.missingSettings,
+    ),
   };
 }
 

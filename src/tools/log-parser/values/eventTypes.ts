@@ -40,7 +40,10 @@ const TERMINAL_WORD = /^(?:done|finished|completed|succeeded|failed)(?! (?:job|t
  */
 const UNAMBIGUOUS_WORD = /^(?:enqueued|queued|started|starting|processing)$/;
 /** Not a start: "unhandled exception while processing job 7". */
-const FAILURE_DURING_WORK = /\b(?:exception|error) (?:\w+ ){0,3}processing\b/;
+const FAILURE_DURING_WORK =
+  /\b(?:exception|error) (?:\w+ ){0,3}processing\b|^\w+ing (?:error|failure|exception|timeout)$/;
+/** Neither a success nor a failure: "completed with errors". */
+const MIXED_OUTCOME = /\b(?:with (?!0 )(?:\w+ )?(?:errors?|failures?|exceptions?)|partially|unsuccessfully)\b/i;
 const NEGATION = /^(?:not|never|no|without)$/;
 
 /** The keyword need not be first: compare `Thumbnail 4711 failed, trying again` with `processing thumbnail 4711`. */
@@ -67,7 +70,8 @@ export function parseEventType(text: string): JobEventType | 'nothing' | undefin
     .normalize('NFKC')
     .replace(/^(?:task|job|message)\b(?:[ :.-]+\S+(?=\s))?[ :.-]+/i, '');
   if (IGNORED_STATUS.test(said)) return 'nothing';
-  return classifySentence(said) ?? classifyIdentifier(said);
+  const type = classifySentence(said) ?? classifyIdentifier(said);
+  return type === 'done' && MIXED_OUTCOME.test(said.replaceAll('_', ' ')) ? undefined : type;
 }
 
 /** The lower-case words of `job_failed`, `JobFailed` or `job.failed`. */

@@ -12,7 +12,8 @@ export const isErrorColumn = (name: string): boolean =>
   /reason|error|exception|fehler/i.test(name) ||
   /^(?:err\b|(?:is |has |did )?fail(?:ed|ure)?$|(?:exit|return) ?(?:code|status)$|(?:exit|rc)$)/.test(toWords(name));
 
-export const hasError = (value: string): boolean => !isEmptyCell(value) && !/^(?:0|false|f|no|\[\]|\{\})$/i.test(value);
+export const hasError = (value: string): boolean =>
+  !isEmptyCell(value) && !/^(?:0|false|f|no?|\[\]|\{\})$/i.test(value);
 
 const isSuccessFlag = (name: string): boolean =>
   /^(?:is |was )?(?:succe[a-z]*|ok|passed|done|completed?)$/.test(toWords(name));
@@ -50,3 +51,9 @@ export const isWaitingStatus = (value: string): boolean =>
 
 export const looksLikeFailure = (text: string): boolean =>
   /fail|error|exception|fatal|crash|kill|panic|time[d _-]*out|fehler/i.test(text);
+
+/** A job may catch its error, and return it: as a field, as a text or as the exception itself. */
+const ERROR_RESULT =
+  /^\{.{0,200}?['"](?:(?:status|state|result)['"]: ?u?['"](?:error|fail)|(?:success|ok)['"]: ?false|(?:errors?|error_message|exception)['"]: ?(?:true|u?['"][^'"]|[[{][^\]}]))|^u?['"](?:error|failed|failure)\b(?!:? \d)|^[\w.]{0,150}(?:Error|Exception)\(/i;
+
+export const isErrorResult = (result: string): boolean => ERROR_RESULT.test(result);

@@ -47,7 +47,7 @@ export function parseAttemptRows(
       else otherRows.push(row);
     }
   }
-  const parsed = Array.from(readJobRows(), (row): RowAttempt => {
+  const parsed = Array.from(readJobRows(), (row): RowAttempt | undefined => {
     const job = cells.text('job', row);
     if (job === '') throw cells.error(row, `${cells.name('job')} is empty: expected the id of a job.`);
     const { startedMs, endedMs, span } = readTimes(row);
@@ -86,13 +86,18 @@ export function parseAttemptRows(
     // A job that waits again after an attempt has ended hasn't succeeded.
     const isWaitingAgain =
       startedMs !== undefined && endedMs !== undefined && isWaitingStatus(cells.text('outcome', row));
+    const retryWaitMs = isWaitingAgain || attempt.end === 'failed' ? readRetry.getWaitMs(row, endedMs) : undefined;
+    if (retryWaitMs !== undefined) attempt.retryWaitMs = retryWaitMs;
     if (isWaitingAgain && attempt.end !== 'done') return { ...attempt, end: 'failed', nextRetry: 'announced' };
-    const nextRetry = attempt.end === 'failed' ? readRetry(row, endedMs ?? startedMs) : undefined;
+    const seemsDone = attempt.end === 'done' || (attempt.end === undefined && endedMs !== undefined);
+    if (seemsDone && !cells.confirmSuccess(row)) return undefined;
+    if (seemsDone && hasFailed && cells.failedAtMs(row) !== undefined) report.doubt(line);
+    const nextRetry = attempt.end === 'failed' ? readRetry.getNextRetry(row, endedMs ?? startedMs) : undefined;
     if (nextRetry !== undefined) attempt.nextRetry = nextRetry;
     const disposal = attempt.end === 'failed' ? parseDisposalStatus(cells.text('outcome', row)) : undefined;
     if (disposal !== undefined) attempt.disposal = disposal;
     return attempt;
-  });
+  }).filter((attempt) => attempt !== undefined);
   const ids = new Set(otherRows.length > 0 ? parsed.map(({ job }) => job) : []);
   for (const row of otherRows) report.skip('name no job', row.line, isJobLine(row.cells.join(' '), ids));
   if (columns.outcome === undefined && parsed.every(({ end }) => end === undefined))

@@ -12,12 +12,19 @@ import {
   diagnoseTimestamp,
   parseTimestampMs,
 } from '../../values/dates.ts';
-import { type DurationUnit, detectUnitMs, parseDurationMs } from '../../values/durations.ts';
+import { type DurationUnit, detectGroupSeparator, detectUnitMs, parseDurationMs } from '../../values/durations.ts';
 import { type JobEventType, parseEventType } from '../../values/eventTypes.ts';
 import { parseRetryStatus } from '../../values/nextRetry.ts';
 import { createOutcomeParser, hasError, isDeletion, isEmptyCell, isErrorColumn } from '../../values/outcomes.ts';
+import { createSuccessCheck } from '../evidence.ts';
 import type { ReportBuilder } from '../reportBuilder.ts';
-import { type ColumnMapping, type ColumnRole, findClassColumn, TIMESTAMP_ROLES } from './columnRoles.ts';
+import {
+  type ColumnMapping,
+  type ColumnRole,
+  findClassColumn,
+  getRoleCandidates,
+  TIMESTAMP_ROLES,
+} from './columnRoles.ts';
 import { createDayResolver } from './midnight.ts';
 import type { Row, Table } from './table.ts';
 import { isTotalRow } from './totalRows.ts';
@@ -46,7 +53,11 @@ export type CellReader = {
   eventType(row: Row): JobEventType | 'nothing' | undefined;
   /** The attempt's outcome, or undefined if the file doesn't say. Without an end time, it may still be running. */
   end(row: Row, hasTime: boolean): 'done' | 'failed' | undefined;
-  /** Whether the outcome column reports a failure. Unlike `end`, it never asks about a word. */
+  /** Whether a finished row that isn't known to have failed may be used. If not, it is reported as left out. */
+  confirmSuccess(row: Row): boolean;
+  /** The question about a status that is unknown, or that is more frequent than any known success. */
+  askAboutStatus(): LogParseError | undefined;
+  /** Whether the outcome column reports a failure. */
   saysFailed(row: Row): boolean;
   /** Some tables have a column for the time of a failure, beside that for the time of a success. */
   failedAtMs(row: Row): number | undefined;
@@ -150,6 +161,11 @@ export function createCellReader(
   const { order, writtenDate } = dates;
   const resolveDay = createDayResolver(table.rows, timeColumns);
   const unitMs = choices.durationUnit === undefined ? detectUnitMs(getHeader('lasted')) : UNITS[choices.durationUnit];
+  let grouping: { readonly separator: ReturnType<typeof detectGroupSeparator> } | undefined;
+  const findGroupSeparator = () => {
+    grouping ??= { separator: detectGroupSeparator(readColumns(table, [columns.lasted!]), unitMs) };
+    return grouping.separator;
+  };
   const countsRetries = /retr[yi]/i.test(getHeader('attempt'));
   const needsDurations = columns.started === undefined || columns.ended === undefined;
 
@@ -168,6 +184,20 @@ export function createCellReader(
     ...checkColumn(columns.attempt, 'attempt number', (value) => parseAttemptNumber(value) !== undefined),
   ];
 
+  const checkSuccess = createSuccessCheck(table, columns, report);
+  const attemptNumber = (row: Row) => {
+    const number = parseAttemptNumber(text('attempt', row));
+    return number !== undefined && countsRetries ? number + 1 : number;
+  };
+  // A column that was found by its values may name only the failures.
+  const mayBeBlank = !parseOutcome && !getRoleCandidates(getHeader('outcome')).some(({ role }) => role === 'outcome');
+  let firstUnknown: Row | undefined;
+  let firstUnclear: Row | undefined;
+  let clearLead = 0;
+
+  const isKnownSuccess = (value: string) =>
+    toOutcome(value) === 'done' || isDeletion(value) || (isEmptyCell(value) && mayBeBlank && !namesSuccess());
+
   function describeIgnored({ column, expected, count, first }: ColumnCheck) {
     if (first === undefined) return [];
     const cell = `${describeValue(table.headers[column])} is ${describeValue(first.cells[column])}`;
@@ -179,7 +209,7 @@ export function createCellReader(
     *readRows() {
       for (const row of trackProgress(table.rows, table.rows.length, onProgress)) {
         if (isTotalRow(row, table, columns)) {
-          report.skip('hold a total instead of a job', row.line);
+          report.skip('hold a total instead of a job', row.line, toKnownType(text('outcome', row)) === 'failed');
           continue;
         }
         for (const check of checks) {
@@ -210,7 +240,7 @@ export function createCellReader(
     durationMs(row) {
       const value = text('lasted', row);
       if (isEmptyCell(value)) return undefined;
-      const ms = parseDurationMs(value, unitMs);
+      const ms = parseDurationMs(value, unitMs, findGroupSeparator);
       if (ms === undefined && !needsDurations) return undefined;
       if (ms === undefined) throw refusal(row, `${name('lasted')} is ${describeValue(value)}, which is no duration.`);
       if (ms !== 'unit') return ms;
@@ -219,9 +249,27 @@ export function createCellReader(
         answers: ['seconds', 'milliseconds'],
       });
     },
-    attemptNumber(row) {
-      const number = parseAttemptNumber(text('attempt', row));
-      return number !== undefined && countsRetries ? number + 1 : number;
+    attemptNumber,
+    confirmSuccess(row) {
+      const value = text('outcome', row);
+      const hasKnownStatus = columns.outcome === undefined || isKnownSuccess(value);
+      if (hasKnownStatus) clearLead++;
+      else if (!isEmptyCell(value)) {
+        clearLead--;
+        firstUnclear ??= row;
+        if (toOutcome(value) === undefined) firstUnknown ??= row;
+      }
+      return checkSuccess(row, { hasKnownStatus, isRetry: (attemptNumber(row) ?? 1) > 1 });
+    },
+    askAboutStatus() {
+      const row = firstUnknown ?? (clearLead < 0 ? firstUnclear : undefined);
+      if (row === undefined || columns.event !== undefined) return undefined;
+      const word = text('outcome', row);
+      return refusal(row, `${name('outcome')} is ${describeValue(word)}. Does that mean done or failed?`, {
+        about: 'word',
+        word,
+        answers: ['done', 'failed'],
+      });
     },
     describeIgnoredCells: () => checks.flatMap(describeIgnored),
     eventType: (row) => toEventType(text('event', row)),
@@ -252,16 +300,8 @@ export function createCellReader(
       if (eventType === 'nothing' && hasTime && isErrorColumn(getHeader('error')) && hasError(text('error', row)))
         return 'failed';
       if (eventType === 'done' || eventType === 'failed') return eventType;
-      const isUnreadable = hasTime
-        ? isUnavailable(value) || /^unknown$/i.test(value)
-        : eventType === undefined && !isEmptyCell(value);
-      if (isUnreadable) report.doubt(row.line);
-      if (eventType !== undefined || !hasTime) return undefined;
-      throw refusal(row, `${name('outcome')} is ${describeValue(value)}. Does that mean done or failed?`, {
-        about: 'word',
-        word: value,
-        answers: ['done', 'failed'],
-      });
+      if (!hasTime && eventType === undefined && !isEmptyCell(value)) report.doubt(row.line);
+      return undefined;
     },
   };
 }

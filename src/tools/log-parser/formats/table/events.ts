@@ -46,7 +46,7 @@ function parseEvents(table: Table, cells: CellReader, report: ReportBuilder, war
       unknown.push(row);
     }
     // "Finished" may come with a status that says how.
-    else
+    else if (eventType !== 'done' || isFailure || cells.confirmSuccess(row))
       events.push({
         line: row.line,
         row,
@@ -133,7 +133,7 @@ export function parseEventRows(
         !logged.isRunning &&
         isCancellation(cells.text('event', row)) &&
         !getDurationMs();
-      const nextRetry = end === 'failed' ? readRetry(row, atMs) : undefined;
+      const nextRetry = end === 'failed' ? readRetry.getNextRetry(row, atMs) : undefined;
       // A row such as “retrying” or “dead” may follow the row of the failure, and is then no further attempt.
       const isNotice = nextRetry !== undefined && logged.hasEndedInFailure;
       if (!isWithdrawn && !isNotice) logged.end(atMs, worker, end, getDurationMs, cells.errorMessage(row));

@@ -112,8 +112,10 @@ const CLEF_NAMES = new Map([
   ['@x', 'exception'],
 ]);
 
+const PAYLOAD = /^(?:payload|data|args|arguments|kwargs|params|parameters|input|body|request|headers)$/i;
+
 /** Visits an entry's fields, flattening nested objects by one level. */
-function forEachField(entry: unknown, visit: (name: string, text: string, isNested?: boolean) => void): void {
+function forEachField(entry: unknown, visit: (name: string, text: string, parent?: string) => void): void {
   if (!isObject(entry)) return;
   if ('@t' in entry && !('@l' in entry)) visit('level', 'Information');
   for (const name of Object.keys(entry)) {
@@ -125,7 +127,7 @@ function forEachField(entry: unknown, visit: (name: string, text: string, isNest
         const isErrorObject = isObject(nested) && /^(?:err|error|exception)$/i.test(inner);
         if (typeof nested === 'object' && !isErrorObject) continue;
         const text = isErrorObject ? toCellText(nested.message ?? JSON.stringify(nested)) : toCellText(nested);
-        visit(isError || Object.hasOwn(entry, inner) ? `${name}.${inner}` : inner, text, !isError);
+        visit(isError || Object.hasOwn(entry, inner) ? `${name}.${inner}` : inner, text, isError ? undefined : name);
       }
     }
   }
@@ -153,16 +155,19 @@ class TableBuilder {
   private readonly packedRows: string[] = [];
   private readonly doubtfulLines: number[] = [];
   private readonly ownNames = new Set<string>();
+  private readonly outputNames = new Set<string>();
   private isOverLimit = false;
 
   add(line: number, entry: unknown): void {
     const { columns } = this;
     const cells: string[] = [];
-    forEachField(entry, (name, text, isNested) => {
+    forEachField(entry, (name, text, parent) => {
+      const isNested = parent !== undefined;
       const hasRoom = () => columns.size < MAX_COLUMNS || columns.size < getColumnLimit(name, isNested);
       if (!columns.has(name) && hasRoom()) columns.set(name, columns.size);
       const column = columns.get(name);
       if (column !== undefined && !isNested) this.ownNames.add(name);
+      if (column !== undefined && isNested && !PAYLOAD.test(parent)) this.outputNames.add(name);
       if (column !== undefined) cells[column] = text.replaceAll(CELL_SEPARATOR, '').trim();
       else {
         this.isOverLimit = true;
@@ -183,7 +188,10 @@ class TableBuilder {
     });
     const columnLimitNote = this.isOverLimit ? COLUMN_LIMIT_NOTE : undefined;
     const nestedNames = new Set(headers.filter((name) => !this.ownNames.has(name)));
-    return { headers, rowLabel, rows, nestedNames, columnLimitNote, doubtfulLines: this.doubtfulLines };
+    const payloadColumns = Array.from(nestedNames).flatMap((name) =>
+      this.outputNames.has(name) ? [] : this.columns.get(name)!,
+    );
+    return { headers, rowLabel, rows, nestedNames, payloadColumns, columnLimitNote, doubtfulLines: this.doubtfulLines };
   }
 }
 
@@ -206,6 +214,9 @@ export function expandJsonColumns(table: Table): Table {
     ...table,
     headers: [...table.headers, ...inner.headers],
     firstNestedColumn: table.headers.length,
+    payloadColumns: jsonColumns.every((column) => PAYLOAD.test(table.headers[column]!))
+      ? [...(table.payloadColumns ?? []), ...inner.headers.map((_, column) => table.headers.length + column)]
+      : table.payloadColumns,
     rows,
     columnLimitNote,
     doubtfulLines: [...(table.doubtfulLines ?? []), ...inner.doubtfulLines!],

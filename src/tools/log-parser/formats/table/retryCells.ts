@@ -1,4 +1,5 @@
 import type { NextRetry } from '#engine/simulation/log-evidence/nextRetry.ts';
+import { parseTimestampMs } from '../../values/dates.ts';
 import { splitIdentifier } from '../../values/eventTypes.ts';
 import { parseRetryMessage, parseRetryStatus } from '../../values/nextRetry.ts';
 import { isEmptyCell, hasError as isTruthyCell } from '../../values/outcomes.ts';
@@ -13,7 +14,11 @@ const RETRY_FLAG = /(?:^| )(?:(?:will|should) retry|(?:is )?retrying|retry sched
 const MAX_NAME_LENGTH = 60;
 
 /** Reads what the row of a failed attempt says about a retry. */
-export type RetryReader = (row: Row, endedMs: number | undefined) => NextRetry | undefined;
+export type RetryReader = {
+  getNextRetry(row: Row, endedMs: number | undefined): NextRetry | undefined;
+  /** Infinite if the row gives a delay or a time that we can't read. */
+  getWaitMs(row: Row, endedMs: number | undefined): number | undefined;
+};
 
 export function createRetryReader({ headers }: Table, cells: CellReader): RetryReader {
   const names = headers.map((header) => splitIdentifier(header.slice(0, MAX_NAME_LENGTH)).join(' '));
@@ -24,7 +29,13 @@ export function createRetryReader({ headers }: Table, cells: CellReader): RetryR
   const getTime = createColumnReader(RETRY_TIME);
   const getFlag = createColumnReader(RETRY_FLAG);
 
-  return (row, endedMs) => {
+  const getWaitMs: RetryReader['getWaitMs'] = (row, endedMs = Number.NaN) => {
+    const isStated = !isNullTimestamp(getTime(row));
+    const dueMs = isStated ? parseTimestampMs(getTime(row), 'month first') : cells.timestamp('due', row);
+    if (dueMs !== undefined && dueMs > endedMs) return dueMs - endedMs;
+    return isStated ? Number.POSITIVE_INFINITY : undefined;
+  };
+  const getNextRetry: RetryReader['getNextRetry'] = (row, endedMs) => {
     const stated = parseRetryStatus(cells.text('event', row)) ?? parseRetryStatus(cells.text('outcome', row));
     if (stated !== undefined) return stated;
     if (!isEmptyCell(getFlag(row))) return isTruthyCell(getFlag(row)) ? 'announced' : 'ruledOut';
@@ -32,4 +43,5 @@ export function createRetryReader({ headers }: Table, cells: CellReader): RetryR
     if (isDueAgain || !isNullTimestamp(getTime(row))) return 'announced';
     return parseRetryMessage(cells.errorMessage(row) ?? '');
   };
+  return { getNextRetry, getWaitMs };
 }

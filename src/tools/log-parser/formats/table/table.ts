@@ -20,6 +20,8 @@ export type Table = {
   readonly firstNestedColumn?: number;
   /** The columns that only nested objects have, such as a job's payload. */
   readonly nestedNames?: ReadonlySet<string>;
+  /** Those that come from a job's input, and so say nothing about its outcome. */
+  readonly payloadColumns?: readonly number[] | undefined;
   /** The lines between JSON lines. */
   readonly otherLines?: readonly OtherLine[] | undefined;
   /** The rows of which a part that may hide a failure is missing here, and the jobs in a document's other lists. */

@@ -3,6 +3,7 @@ import { describeValue } from '#engine/simulation/scenarios/validation.ts';
 import { LazyRows } from '../../collections/lazyRows.ts';
 import { LogParseError } from '../../file/logParseError.ts';
 import type { OnProgress } from '../../file/progress.ts';
+import { hasJobLayout } from '../evidence.ts';
 import type { ImportReport } from '../importReport.ts';
 import { listCutLine, type Omission } from '../omission.ts';
 import type { ParsedAttempts } from '../parsedAttempt.ts';
@@ -62,12 +63,24 @@ function parseRows(
       ? parseAttemptRows(columns, cells, readRetry, report, warnings)
       : parseEventRows(table, columns, cells, readRetry, report, warnings);
   const ids = new Set(otherLines.some(({ text }) => text !== '') ? attempts.map(({ job }) => job) : []);
-  for (const { line, text } of otherLines) report.skip('are not JSON', line, isJobLine(text, ids));
+  for (const { line, text } of otherLines)
+    report.skip('are not JSON', line, isJobLine(text, ids) || hasJobLayout(text));
   for (const line of doubtfulLines) report.doubt(line);
   warnings.push(...cells.describeIgnoredCells());
   const rows = report.build('a table', 'row', table.rows.length + otherLines.length);
+  const refusal = cells.askAboutStatus();
+  const { cell, firstLine } = rows.unusedFailures ?? {};
+  if (attempts.length === 0 && cell !== undefined)
+    throw (
+      refusal ??
+      new LogParseError(
+        `line ${firstLine}`,
+        `No row has a clear outcome. In line ${firstLine}, ${describeValue(cell.column)} is ${describeValue(cell.value)}: expected a status such as done or failed, and no column that contradicts it.`,
+      )
+    );
   return {
     attempts,
+    refusal,
     omissions: [
       ...listUnreadRows(rows),
       ...listCutLine(table.cutLine),
@@ -90,13 +103,18 @@ function endsInsideCell({ rows, headers, firstNestedColumn = headers.length, isU
 /** Leaves out the last row if it can't be read because it is cut off. */
 export const parseTableAttempts: typeof parseRows = (table, columns, choices, warnings, onProgress) => {
   const warningCount = warnings.length;
+  const cutLine = table.rows.lines.at(-1);
+  const isCut = (error: unknown) =>
+    error instanceof LogParseError && error.where === `line ${cutLine}` && endsInsideCell(table);
   try {
-    return parseRows(table, columns, choices, warnings, onProgress);
+    const parsed = parseRows(table, columns, choices, warnings, onProgress);
+    const { firstLine, cell } = parsed.report.unusedFailures ?? {};
+    const isCutAtSeparator = firstLine === cutLine && cell?.value === '' && endsInsideCell(table);
+    if (!isCut(parsed.refusal) && !isCutAtSeparator) return parsed;
   } catch (error) {
-    const cutLine = table.rows.lines.at(-1);
-    if (!(error instanceof LogParseError && error.where === `line ${cutLine}` && endsInsideCell(table))) throw error;
-    warnings.length = warningCount;
-    const rows = new LazyRows(table.rows.lines.slice(0, -1), (index) => table.rows.getCells(index));
-    return parseRows({ ...table, rows, cutLine }, columns, choices, warnings, onProgress);
+    if (!isCut(error)) throw error;
   }
+  warnings.length = warningCount;
+  const rows = new LazyRows(table.rows.lines.slice(0, -1), (index) => table.rows.getCells(index));
+  return parseRows({ ...table, rows, cutLine }, columns, choices, warnings, onProgress);
 };

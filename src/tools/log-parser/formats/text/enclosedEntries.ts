@@ -15,8 +15,8 @@ const isSameJob = (start: JobEvent, end: JobEvent): boolean =>
 /** Finds the entries between a job's start and its end on its thread, by the order of the lines alone. */
 export class EnclosedEntries {
   private readonly byThread = new Map<string, Stretch>();
-  /** For each job that was fetched and hasn't ended, the number of entries before it. */
-  private readonly fetched = new Map<string | undefined, number>();
+  /** For each delivery of a job that hasn't ended, the number of entries before it. A retry may be fetched early. */
+  private readonly fetched = new Map<string | undefined, number[]>();
   /** By source, the fetched jobs that may be running. A retry that waits for its delay isn't among them. */
   private readonly active = new Map<string | undefined, Set<string | undefined>>();
   private readonly delayedIds = new Set<string | undefined>();
@@ -39,10 +39,11 @@ export class EnclosedEntries {
   addEvent(event: JobEvent, source: string | undefined, atMs: number | undefined): readonly LogEntry[] | undefined {
     const { type, jobId, durationMs = Number.POSITIVE_INFINITY } = event;
     this.trackActive(event, source);
-    if (event.isDelivery) this.fetched.set(jobId, this.ranks.size);
+    if (event.isDelivery) this.fetched.set(jobId, [...(this.fetched.get(jobId)?.slice(-1) ?? []), this.ranks.size]);
     if (type === 'arrived' || type === 'details') return undefined;
-    const fetchedRank = this.fetched.get(jobId) ?? Number.POSITIVE_INFINITY;
-    if (type !== 'started') this.fetched.delete(jobId);
+    const [fetchedRank = Number.POSITIVE_INFINITY, ...laterRanks] = this.fetched.get(jobId) ?? [];
+    if (type === 'failed' && laterRanks.length > 0) this.fetched.set(jobId, laterRanks);
+    else if (type !== 'started') this.fetched.delete(jobId);
     const ownThread = event.thread ?? event.worker;
     const key = this.getKey(source, ownThread ?? event.sharedThread);
     if (key === undefined) return undefined;

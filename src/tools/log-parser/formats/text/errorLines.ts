@@ -1,5 +1,6 @@
 import { DISCARDED_PHRASE, parseDisposalLine } from '../../values/disposal.ts';
 import { MAX_MESSAGE_LENGTH } from '../../values/errorMessages.ts';
+import { isErrorResult } from '../../values/outcomes.ts';
 import type { DisposalNotice, ErrorLines, Level, LogEntry } from '../logEntry.ts';
 import { EnclosedEntries } from './enclosedEntries.ts';
 import { splitLevel } from './levels.ts';
@@ -24,9 +25,6 @@ const FAILURE_OPENING = new RegExp(
 /** A warning is an error if it reports one. A job may print “0 failed”, “failed: 2” or “Checking failed payments”. */
 const REPORTED_FAILURE =
   /(?:error|exception)(?:: |\()(?![\d[]|None|False)|(?<!\d )\b(?:failed(?! (?!(?:to|with|for|after|because|due|in|on|at|as|and|while|when|during|again)\b)[a-z])|could ?n[o']t|cannot|unable to|timed out)\b(?!['"]?[:=]? ?[\d[])/i;
-/** A job may catch its error, and return it: as a field, as a text or as the exception itself. */
-const ERROR_RESULT =
-  /^\{.{0,200}?['"](?:(?:status|state|result)['"]: ?u?['"](?:error|fail)|(?:success|ok)['"]: ?false|(?:errors?|error_message|exception)['"]: ?(?:true|u?['"][^'"]|[[{][^\]}]))|^u?['"](?:error|failed|failure)\b(?!:? \d)|^[\w.]{0,150}(?:Error|Exception)\(/i;
 /** Some workers log the job, the message and the backtrace as three warnings. */
 const JOB_PAYLOAD = /^\{.*['"](?:jid|context)\\?['"] ?(?::|=>)|^\{:context=>/;
 /** Celery logs each write to the console as a line, and Python writes a name or a message in pieces. */
@@ -42,6 +40,8 @@ const NO_HEADLINE = new RegExp(`${JOB_PAYLOAD.source}|^$|${CATEGORY.source}`);
 const EXCEPTION_CONTEXT = / \{(?:".{0,500}?,)?"exception":"\[object\] \(([\w\\]{1,200})\(code.*/;
 
 const SAME_MESSAGE_MS = 1_000;
+/** A worker may report an error to another service before it logs the backtrace. */
+const LATE_BACKTRACE_MS = 60_000;
 const MAX_LINE_LENGTH = 4_000;
 const MAX_TEXT_LENGTH = 16_000;
 
@@ -55,7 +55,9 @@ function isError(body: string, level: Level | undefined): boolean {
 type Line = Pick<LogEntry, 'level' | 'atMs' | 'timeCount'> & { readonly body: string };
 
 function continues(entry: LogEntry, { body, level, atMs, timeCount }: Line): boolean {
-  if (atMs !== undefined && Math.abs(atMs - (entry.atMs ?? atMs)) > SAME_MESSAGE_MS) return false;
+  const isBacktrace = entry.isError && level !== undefined && level === entry.level && FRAME.test(body);
+  const maxGapMs = isBacktrace ? LATE_BACKTRACE_MS : SAME_MESSAGE_MS;
+  if (atMs !== undefined && Math.abs(atMs - (entry.atMs ?? atMs)) > maxGapMs) return false;
   if (TRACEBACK.test(body)) return (entry.isError || entry.level === 'warning') && entry.traceback !== 'closed';
   // Some loggers repeat their prefix on each line of a traceback. A printed one comes as warnings, in any pieces.
   const isTracebackLine = level === entry.level && (level === 'warning' || /^\s|^$/.test(body) || EXCEPTION.test(body));
@@ -121,7 +123,7 @@ export class ErrorLineScanner {
   add(line: UnwrappedLine, lineMs: number | undefined, parsed: ReturnType<LineParser>) {
     const event = typeof parsed === 'object' ? parsed : undefined;
     const enclosed = event && this.enclosed.addEvent(event, line.source, lineMs);
-    const returnsError = event?.result !== undefined && ERROR_RESULT.test(event.result);
+    const returnsError = event?.result !== undefined && isErrorResult(event.result);
     const isRoutine = event !== undefined && event.type !== 'details' && event.type !== 'failed';
     if (!isRoutine) this.scan(line, lineMs, parsed);
     else {

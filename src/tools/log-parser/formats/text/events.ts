@@ -1,5 +1,6 @@
 import type { LogFinding } from '#engine/simulation/log-evidence/finding.ts';
 import type { ClockFormat } from '../../values/dates.ts';
+import { UnreadLines } from '../evidence.ts';
 import type { ErrorLines } from '../logEntry.ts';
 import { isDamagedRow } from '../table/otherLines.ts';
 import { DayResolver, shiftToNearestDay } from './days.ts';
@@ -32,6 +33,7 @@ export type LoggedEvents = {
   readonly clockFormat: ClockFormat | undefined;
   readonly findings: readonly LogFinding[];
   readonly errorLines: ErrorLines;
+  readonly unreadLines: UnreadLines;
   /** The last record, if the system doesn't know it. */
   readonly lastUnread: LogRecord | undefined;
 };
@@ -46,6 +48,7 @@ export function readEvents(
   const parse = system.createParser();
   const queueErrors = new QueueErrors();
   const errorLines = new ErrorLineScanner(system);
+  const unreadLines = new UnreadLines(system);
   const days = new DayResolver(sample);
   const states = new Map<string | undefined, SourceState>();
   const events: TimedEvent[] = [];
@@ -56,17 +59,19 @@ export function readEvents(
     const line = unwrapRecord(record);
     if (line === undefined) continue;
     counter.total++;
-    const { number, message, fields, source } = line;
+    const { number, message, fields, source, times } = line;
     const state = states.get(source) ?? { tick: 0 };
     states.set(source, state);
     const timestamp = getTimestamp(line, calendar);
-    const logLine = { number, message, fields, source, atMs: timestamp?.ms };
+    const logLine = { number, message, fields, source, times, atMs: timestamp?.ms };
     const parsed = parse(logLine);
     lastUnread = parsed === undefined ? record : undefined;
     if (parsed === 'unread') {
       counter.skip(number, 'have a word that we don’t know', true);
       continue;
     }
+    const isUsed = typeof parsed === 'object' ? !(parsed.isTentative && parsed.type === 'started') : parsed === 'echo';
+    if (!isUsed) unreadLines.add(logLine);
     if (typeof parsed !== 'object') {
       // Between rare jobs, only the worker's other lines show that a day has passed.
       if (timestamp?.hasDate === false && first?.hasDate === false && line.times.length > 0)
@@ -121,6 +126,7 @@ export function readEvents(
     clockFormat: first && { hasDate: first.hasYear, utcOffsetMinutes: first.utcOffsetMinutes },
     findings: queueErrors.toFindings(),
     errorLines: errorLines.finish(),
+    unreadLines,
     lastUnread,
   };
 }

@@ -179,6 +179,7 @@ class Pairing {
           ...(end !== 'done' && { line, endLine, errorLine }),
           ...(graceMs !== undefined && { graceMs }),
           ...(attempt.retryInMs !== undefined && { retryInMs: attempt.retryInMs }),
+          ...(attempt.retryWaitMs !== undefined && { retryWaitMs: attempt.retryWaitMs }),
           ...(isEndAssumed && { isEndAssumed }),
           ...(attempt.isTimeAssumed && { isTimeAssumed: true }),
           ...(isResumable && { isResumable }),
@@ -371,6 +372,7 @@ class Pairing {
     if (timed.event.nextRetry !== undefined) attempt.nextRetry = timed.event.nextRetry;
     attempt.isLastAttempt ||= timed.event.isLastAttempt;
     if (timed.event.retryInMs !== undefined) attempt.retryInMs = timed.event.retryInMs;
+    if (timed.event.retryWaitMs !== undefined) attempt.retryWaitMs = timed.event.retryWaitMs;
     attempt.error ??= toMessage(error);
     if (error !== undefined) attempt.errorLine = timed.line;
     if (worker !== undefined && attempt.start !== undefined && attempt.start.event.worker === undefined)

@@ -19,6 +19,7 @@ import { sidekiq } from './systems/sidekiq.ts';
 import { type Calendar, findTimestamp, type Timestamp } from './timestamps.ts';
 import { type LogSystem, reportsFailure } from './types.ts';
 import { findUnlinkedRetryWarning, markUnlinkedFailures } from './unlinkedRetries.ts';
+import { joinWrappedLines } from './wrappedLines.ts';
 
 type Survey = {
   readonly system: LogSystem;
@@ -137,11 +138,13 @@ function findCutLine(
 
 /** Reads what the workers of a known system print. Undefined if the text has no such line. */
 export function readTextLog(
-  text: string,
+  file: string,
   dateOrder: DateOrder | undefined,
   warnings: string[],
   onProgress: OnProgress,
 ): ParsedAttempts | undefined {
+  const wrapped = joinWrappedLines(file);
+  const text = wrapped?.text ?? file;
   const records = splitRecords(text);
   const lineCount = countLines(text);
   const track = (lines: Iterable<LogRecord>, from: number, to: number) =>
@@ -158,7 +161,12 @@ export function readTextLog(
     });
   const counter = new LineCounter();
   const lines = track(records.read(isNewestFirst), 0.45, 1);
-  const { events, clockFormat, findings, errorLines, lastUnread } = readEvents(lines, survey, { order, year }, counter);
+  const { events, clockFormat, findings, errorLines, unreadLines, lastUnread } = readEvents(
+    lines,
+    survey,
+    { order, year },
+    counter,
+  );
   if (events.length === 0)
     throw new LogParseError(
       'file',
@@ -174,6 +182,7 @@ export function readTextLog(
     );
   const filled = fillStartsWithoutDurations(system.adjust?.(paired, warnings) ?? paired, warnings);
   const attempts = markUnlinkedFailures(filled, loggedIds, system);
+  for (const line of unreadLines.listDoubtful(attempts)) counter.doubt(line);
   const retryWarning = findUnlinkedRetryWarning(attempts, loggedIds, system);
   if (retryWarning !== undefined) warnings.unshift(retryWarning);
   return {
@@ -182,12 +191,17 @@ export function readTextLog(
     findings,
     errorLines,
     isPairedByOrder,
-    omissions: [...omissions, ...listCutLine(findCutLine(text, lastUnread, attempts))],
+    missingSettings: system.missingSettings,
+    omissions: [
+      ...(wrapped ? [{ kind: 'wrappedLines', width: wrapped.width } as const] : []),
+      ...omissions,
+      ...listCutLine(findCutLine(text, lastUnread, attempts)),
+    ],
     report: counter.toReport(system.name, records.unit),
   };
 }
 
-const NO_SYSTEM: LogSystem = { name: 'a text log', createParser: () => () => undefined };
+const NO_SYSTEM: LogSystem = { name: 'a text log', jobLayout: /(?!)/, createParser: () => () => undefined };
 
 /** Reads a log in which no job starts or ends, for its errors and its arrivals. Undefined if it has neither. */
 export function readJoblessLog(text: string): ParsedAttempts | undefined {

@@ -2,7 +2,7 @@ import type { Json } from '#engine/simulation/kernel/types.ts';
 import type { NextRetry } from '#engine/simulation/log-evidence/nextRetry.ts';
 import type { Disposal } from '../../values/disposal.ts';
 import type { LogEntry } from '../logEntry.ts';
-import type { ParsedAttempt } from '../parsedAttempt.ts';
+import type { ParsedAttempt, QueueSetting } from '../parsedAttempt.ts';
 
 /** A line of a text log, after its prefixes have been stripped and any JSON has been unwrapped. */
 export type LogLine = {
@@ -17,6 +17,8 @@ export type LogLine = {
   readonly fields?: Readonly<Record<string, Json>>;
   /** Undefined if the line has no time. Without a date, it counts from midnight. */
   readonly atMs?: number;
+  /** The times in its prefixes, as written. */
+  readonly times?: readonly string[];
   /** The container, pod, dyno, host or process that a prefix names. */
   readonly source?: string;
 };
@@ -62,6 +64,8 @@ export type JobEvent = {
   readonly waitMs?: number;
   /** With `failed`: the delay before the retry. */
   readonly retryInMs?: number;
+  /** Roughly that delay, if only a notice gives it. */
+  readonly retryWaitMs?: number;
   /** With `failed`: a shutdown interrupted the job, and put it back in the queue. */
   readonly isRequeued?: boolean;
   /** With `failed`: unless an error follows, the job stopped for a shutdown, and will continue from there. */
@@ -87,14 +91,18 @@ export const reportsFailure = ({ type, isFailure, error, disposal }: JobEvent): 
 
 /**
  * `ignored`: one of the system's own lines that says nothing new, such as a retry notice after a failure. `echo`: such a
- * line repeats an error that the system also logs with the job's id. `unread`: a job's line in the system's layout,
- * with a status that we don't know.
+ * line repeats an error that the system also logs with the job's id. `unread`: it is about a job's end,
+ * but we don't know its status or its job.
  */
 export type LineParser = (line: LogLine) => JobEvent | 'ignored' | 'echo' | 'unread' | undefined;
 
 /** A queue or job runner whose log we can read. */
 export type LogSystem = {
   readonly name: string;
+  /** Matches its lines about a job more loosely than its parser does: with any name or status, or in part. */
+  readonly jobLayout: RegExp;
+  /** The settings that other queues have, and that advice about this one must not name. */
+  readonly missingSettings?: readonly QueueSetting[];
   /** Called once for each file, so that a parser can remember earlier lines. */
   createParser(): LineParser;
   /** A worker runs one job at a time, so a line without a thread can still be that job's. */

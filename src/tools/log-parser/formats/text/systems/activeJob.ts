@@ -26,6 +26,11 @@ export function parseCause(text: string): string | undefined {
   return cause?.trimEnd().replace(/\.$/, '');
 }
 
+export function parseRetryWaitMs(text: string): number | undefined {
+  const seconds = /\bRetrying .{1,400}? in (\d{1,12}) seconds/.exec(text)?.[1];
+  return seconds === undefined ? undefined : Number(seconds) * 1_000;
+}
+
 /** `rest` follows the adapter's opening parenthesis. */
 export const parseEnqueuedMs = (rest: string): number | undefined => parseUtcMs(ENQUEUED_AT.exec(rest)?.[1]);
 
@@ -74,19 +79,12 @@ function createParser(): LineParser {
     if (isNotice) {
       const nextRetry = verb === 'Retrying' ? 'announced' : 'ruledOut';
       const disposal = verb === 'Discarded' ? 'discarded' : undefined;
-      if (state === 'failed' || state === 'rescued') return { type: 'details', jobId, jobType, nextRetry, disposal };
+      const notice = { jobId, jobType, nextRetry, disposal, retryWaitMs: parseRetryWaitMs(message) } as const;
+      if (state === 'failed' || state === 'rescued') return { type: 'details', ...notice };
       const error = parseCause(message.slice(match.index)) ?? 'Retried by the job';
       setState(state === 'done' ? 'failed' : 'rescued');
       // Older versions write "Performed" whether or not the job raised an error.
-      return {
-        type: state === 'done' ? 'details' : 'failed',
-        jobId,
-        jobType,
-        error,
-        nextRetry,
-        disposal,
-        isFailure: true,
-      };
+      return { type: state === 'done' ? 'details' : 'failed', ...notice, error, isFailure: true };
     }
 
     const [, duration, raised] = DURATION.exec(rest) ?? [];
@@ -104,4 +102,10 @@ function createParser(): LineParser {
   };
 }
 
-export const activeJob: LogSystem = { name: 'ActiveJob', createParser };
+export const activeJob: LogSystem = {
+  name: 'ActiveJob',
+  jobLayout:
+    /\b(?:Error performing|Performed|Retrying|Stopped retrying|Discarded) .{1,300}(?:\(Job ID|\) in [\d.]+ms|due to a [A-Z]\w*(?:::|Error))|\[ActiveJob\].{0,300} (?:Error performing|Stopped retrying|Discarded) [A-Z]/,
+  missingSettings: ['visibilityTimeout', 'timeLimit'],
+  createParser,
+};

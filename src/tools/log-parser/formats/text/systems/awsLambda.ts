@@ -8,7 +8,7 @@ import type { JobEvent, LineParser, LogLine, LogSystem } from '../types.ts';
 
 const PLATFORM = /\b(START|END|REPORT) RequestId: ?([\w<>*-]{1,100})/;
 const DURATION = /(?<!Billed |Init |Restore )Duration: ([\d.]{1,20}) ms/;
-const STATUS = /\bStatus: (error|timeout|failure)(?:\s{1,9}Error Type: (\S{1,200}))?/;
+const STATUS = /\bStatus: ([a-z]{1,20})(?:\s{1,9}Error Type: (\S{1,200}))?/;
 const REQUEST_ID = /\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b/;
 const OTHER_PLATFORM = /\b(?:INIT_START|RESTORE_START|RESTORE_REPORT|XRAY TraceId:|LAMBDA_WARNING:) /;
 const ERROR_MESSAGE = /"errorMessage": ?"((?:[^"\\]|\\.){0,500})/;
@@ -140,6 +140,7 @@ function createParser(): LineParser {
 
 export const awsLambda: LogSystem = {
   name: 'AWS Lambda',
+  jobLayout: /\bStatus: [a-z]{1,20}\s{1,9}Error Type: |\bMB\s{1,9}Status: (?!success)|\bRequestId: \S{1,100} Error: /,
   createParser,
   isSingleThreaded: true,
   changingIds: { pattern: /./, reason: 'A message that SQS delivers again gets a new request id' },

@@ -130,4 +130,9 @@ function createParser(): LineParser {
   };
 }
 
-export const azureFunctions: LogSystem = { name: 'Azure Functions', createParser };
+export const azureFunctions: LogSystem = {
+  name: 'Azure Functions',
+  jobLayout:
+    /\bExecuted '.{1,500}' \((?:\w{1,20}, Id|Fail)|\(Fail(?:ed|ure), Id=|\bFunction completed \(\w{1,20}, Id|\bexceeded by function '/,
+  createParser,
+};

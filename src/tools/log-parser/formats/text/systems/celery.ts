@@ -11,15 +11,23 @@ import type { JobEvent, LineParser, LogLine, LogSystem } from '../types.ts';
  * phrases. The lines about a lost worker are in celery/celery#3085 (4.0) and #7462 (5.3).
  */
 
-const TASK = String.raw`(?<name>[^\s[\]]{1,200})\[(?<id>[^\s[\]]{1,200})\]`;
+/** A task may have any name. Before another id than a UUID, several words are more likely an application's sentence. */
+const NAME = String.raw`[^\s[\]]{1,200}|.{1,200}?(?=\[[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\])`;
+const TASK = String.raw`(?<name>${NAME})\[(?<id>[^\s[\]]{1,200})\]`;
 const OUTCOME = new RegExp(
   String.raw`\bTask ${TASK} (?<verb>received(?! [a-z]{1,20}(?: |$))|succeeded (?:in|before the worker was lost:)|retry:|raised(?: unexpected| expected| exception)?:|INTERNAL ERROR:|reject(?:ed)?\b:?|ignored)`,
 );
 const NOTICE = new RegExp(
   `(?<verb>Received task:|Got task from broker:|Task accepted:|Discarding revoked task:|(?:Hard|Soft) time limit \\([\\d.]+s\\) exceeded for) ${TASK}`,
 );
-/** A failure's line that stops before its colon. */
-const CUT_FAILURE = new RegExp(String.raw`\bTask ${TASK} (?:rais[a-z ]{0,13}|INTERNAL[A-Z ]{0,6})$`);
+const JOB_LAYOUT = new RegExp(
+  [
+    // Any outcome after a plain name or a long id. An application may log its task's start like this too.
+    String.raw`\bTask (?:${TASK}|.{1,500}\[(?=[a-z-]{0,40}\d)[\w-]{8,200}\]?)(?:$| (?!received [a-z]|[Ss]tart))`,
+    String.raw`\bTask .{1,500}\] (?:rais|INTERNAL|retry:|reject|ignored)`,
+    String.raw`\braised (?:un)?expected: |Hard time limit \([\d.]+s\) exceeded for |Discarding revoked task: `,
+  ].join('|'),
+);
 const TERMINATING = /\bTerminating (?<id>[\w-]{8,200}) \((?<signal>[\w.]{1,30})\)/;
 /** The pool reports these without the task's id, beside or instead of a line that has it. */
 const POOL_ERROR = /Task handler raised error: (?<error>.*)/;
@@ -65,6 +73,8 @@ function parseOutcome({ fields }: LogLine, text: string): JobEvent | undefined {
     sharedThread,
     error,
     retryInMs,
+    // The time may be in another zone than the line's.
+    ...(rest.startsWith('Retry at ') && { retryWaitMs: Number.POSITIVE_INFINITY }),
     // `requeue=True` announces nothing, because it needs `acks_late`, which is off by default.
     nextRetry: verb === 'retry:' ? 'announced' : rest.startsWith('requeue=False') ? 'ruledOut' : undefined,
     // Celery logs a failure that it will retry as “retry”. A killed task may be delivered again.
@@ -94,7 +104,6 @@ function createParser(): LineParser {
     const text = line.message.slice(0, MAX_LENGTH);
     const event = parseOutcome(line, text) ?? parseNotice(text);
     if (event !== undefined) return event;
-    if (CUT_FAILURE.test(text)) return 'unread';
     const { id, signal } = TERMINATING.exec(text)?.groups ?? {};
     if (id !== undefined) return { type: 'failed', jobId: id, error: `Terminated (${signal})`, mayRepeat: true };
     const name = POOL_EXIT.exec(text)?.groups?.name;
@@ -123,6 +132,7 @@ function removeReplaced(attempts: readonly ParsedAttempt[]): readonly ParsedAtte
 
 export const celery: LogSystem = {
   name: 'Celery',
+  jobLayout: JOB_LAYOUT,
   createParser,
   adjust(parsed, warnings) {
     const { attempts, deferredCount } = deferIdleWaits(removeReplaced(parsed));

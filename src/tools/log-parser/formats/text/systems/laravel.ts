@@ -17,13 +17,24 @@ const NAME_AND_ID = new RegExp(String.raw`${CLASS}(?: {1,2}(\d{1,20}|[\w-]{20,10
 const PLAIN_OLD_LINE = /:\d\d\]\[([\w-]{1,100})\] (Processing|Processed|Failed): {1,9}(\S.{0,200})$/;
 const PLAIN_NAME =
   /^ *(?:[\d-]{10} [\d:]{8} )?([A-Z]\w{0,100})(?: (\d{1,20}|[\w-]{20,100})(?: [^\s.]\S{0,200}){0,2})? \.\./;
+// After the worker's own time, a job's `displayName()` may be anything. A long one leaves no room for dots.
+const DISPLAY_NAME =
+  /^ *\d{4}-\d\d-\d\d \d\d:\d\d:\d\d (\S.{0,500}?)(?: (\d{1,20}(?= \S+ \S+ \.)|[\da-f-]{36}|\w{32})(?: [^\s.]\S{0,200}){0,2})? \.*(?= (?:\d[\w., ]{0,40} )?[A-Z]+$)/;
 const EXCEPTION = /"exception":"\[object\] \(([\w\\]{1,200})\(code: [^)]{0,20}\): (.{0,500}?) at \S{1,300}:\d/;
 // A line is written in two halves, the job and then its status, so another worker's may come between them.
 const LINE_START = / \d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?= )/;
 const SECOND_HALF = /^[ .]*(?:\d[\w.,]{0,20} (?:[a-z]{1,4} )?){0,5}(?:RUNNING|DONE|FAIL|RELEASED)$/;
-const TIMED_STATUS = /\.\. \d[\w., ]{1,40} [A-Z][A-Z_ ]{2,30}$/;
 /** The scheduler and the seeders use the same layout. */
-const OTHER_COMMAND = /Running \[|Seeders?\b/;
+const OTHER_COMMAND = /(?:^|\d) *Running \[|\bDatabase\\Seeders\\|^ *\w{0,100}Seeder /;
+/** So do migrations and other commands, whose successes are harmless. */
+const JOB_LAYOUT = new RegExp(
+  [
+    String.raw`(?: \.{1,500} \d[\w., ]{0,40}(?<=\d ?(?:m?s|m|MB)) (?!(?:DONE|[Dd]one|OK|ok)$)[A-Za-z_]{2,30}|(?:\.\.|\d ?(?:m?s|MB)|^[ .]*) ?FAIL)$(?<!(?:${OTHER_COMMAND.source}).*)`,
+    String.raw`:\d\d\](?:\[.{1,100}\])? Failed: `,
+  ].join('|'),
+);
+/** `WorkerStopReason::TimedOut`. The line names no job. */
+const TIMED_OUT = 'Job timed out';
 const MAX_LINE_LENGTH = 2000;
 /** The database queue's id is the row's, and `DatabaseJob::release` deletes that row and inserts another. */
 const ROW_ID = /^\d+$/;
@@ -66,27 +77,27 @@ function parseJson({ fields }: LogLine): JobEvent | undefined {
   };
 }
 
-function parseText(text: string): JobEvent | undefined {
+function parseText(text: string, time = ''): JobEvent | undefined {
   const [, jobId, word = '', jobType] = OLD_LINE.exec(text) ?? PLAIN_OLD_LINE.exec(text) ?? [];
   const oldType = TYPES[word];
   if (oldType) return { type: oldType, jobId, jobType, mayFailSilently: true, isLastAttempt: oldType === 'failed' };
 
   const status = STATUS.exec(text)?.[1] ?? '';
   const type = TYPES[status];
-  const job = type && (NAME_AND_ID.exec(text) ?? PLAIN_NAME.exec(text));
+  const job = type && (NAME_AND_ID.exec(text) ?? PLAIN_NAME.exec(text) ?? DISPLAY_NAME.exec(time + text));
   if (!job || OTHER_COMMAND.test(text)) return undefined;
-  const rest = text.slice(job.index + job[0].length);
+  const rest = job.input.slice(job.index + job[0].length);
   const durationMs = type === 'started' ? undefined : parseDurationMs(rest);
   const event = { type, jobType: job[1], jobId: job[2], durationMs };
   return status === 'RELEASED' ? { ...event, error: RELEASED, nextRetry: 'announced' } : event;
 }
 
 /** A later version may add a status, as 13.40 did. */
-function hasUnknownStatus({ fields, message }: LogLine): boolean {
-  if (fields && 'connection' in fields && 'uuid' in fields) return 'status' in fields && 'job' in fields;
-  const text = message.slice(-MAX_LINE_LENGTH);
-  return TIMED_STATUS.test(text) && NAME_AND_ID.test(text) && !OTHER_COMMAND.test(text);
-}
+const hasUnknownStatus = ({ fields }: LogLine): boolean =>
+  fields !== undefined && ['connection', 'uuid', 'status', 'job'].every((name) => name in fields);
+
+const isTimeout = ({ fields, message }: LogLine): boolean =>
+  message.endsWith(`Worker STOPPED ${TIMED_OUT}`) || (fields?.status === 'stopped' && fields.reason === 'timed_out');
 
 function createParser(): LineParser {
   const running = new Map<string, number>();
@@ -98,15 +109,20 @@ function createParser(): LineParser {
   /** By source, the failure that the latest end reported, until its exception follows. */
   const unexplained = new Map<string | undefined, JobEvent & { readonly atMs: number }>();
 
+  /** By source, the starts that have no end yet. */
+  const openStarts = new Map<string | undefined, Map<string, JobEvent>>();
+  /** By source, the time of the latest line, if that was a job's failure. */
+  const lastFailedMs = new Map<string | undefined, number>();
   const firstHalves = new Map<string | undefined, string[]>();
 
-  function parseMixedText({ message, source }: LogLine): JobEvent | undefined {
+  function parseMixedText({ message, source, times }: LogLine): JobEvent | undefined {
     if (message.length > MAX_LINE_LENGTH) return undefined;
     const text = message.trimEnd();
     if (!STATUS.test(text)) return parseText(text);
     if (SECOND_HALF.test(text)) return parseText(`${firstHalves.get(source)?.shift() ?? ''} .. ${text}`);
     const jobs = text.split(LINE_START).filter((part) => NAME_AND_ID.test(part));
-    if (jobs.length < 2) return parseText(text);
+    // Without its indentation, the worker's time is taken for a prefix.
+    if (jobs.length < 2) return parseText(text, /^ *\d{4}-/.test(text) ? '' : `${times?.at(-1)} `);
     firstHalves.set(source, jobs.slice(0, -1));
     return parseText(jobs.at(-1)!);
   }
@@ -114,7 +130,21 @@ function createParser(): LineParser {
   return (line) => {
     const { source, atMs = 0 } = line;
     const json = parseJson(line);
-    const event = json ?? parseMixedText(line);
+    const open = openStarts.get(source) ?? new Map<string, JobEvent>();
+    openStarts.set(source, open);
+    let event = json ?? parseMixedText(line);
+    if (!event && isTimeout(line)) {
+      // A job that has no tries left has just been reported as failed.
+      if (atMs - lastFailedMs.get(source)! <= SAME_END_MS) {
+        const failure = unexplained.get(source);
+        return failure
+          ? { type: 'details', jobId: failure.jobId, jobType: failure.jobType, error: TIMED_OUT }
+          : 'ignored';
+      }
+      if (open.size !== 1) return 'unread';
+      const [start] = open.values();
+      event = { ...start, type: 'failed', error: TIMED_OUT };
+    }
     if (!event && hasUnknownStatus(line)) return 'unread';
     if (!event) {
       // The application's log, if it goes to the same stream, reports the exception right after the failure.
@@ -126,6 +156,10 @@ function createParser(): LineParser {
     }
     const key = event.jobId ?? `${source} ${event.jobType}`;
     const count = running.get(key);
+    if (event.type === 'started') open.set(key, event);
+    else open.delete(key);
+    if (event.type === 'failed' && event.error !== TIMED_OUT) lastFailedMs.set(source, atMs);
+    else lastFailedMs.delete(source);
     // A job that calls $this->fail() returns normally, so older versions report it as failed and then as done.
     // If another run of it is open, a much later line is that run's end.
     const isSoon = event.jobId !== undefined && count !== undefined && atMs - (failedAtMs.get(key) ?? 0) <= SAME_END_MS;
@@ -151,6 +185,7 @@ function createParser(): LineParser {
 
 export const laravel: LogSystem = {
   name: 'Laravel',
+  jobLayout: JOB_LAYOUT,
   createParser,
   isSingleThreaded: true,
   changingIds: { pattern: ROW_ID, reason: 'Laravel’s database queue gives each retry a new id' },

@@ -62,6 +62,7 @@ function createParser(): LineParser {
 
 export const massTransit: LogSystem = {
   name: 'MassTransit',
+  jobLayout: /\bR-(?:FAULT|RETRY)\b/,
   createParser,
   adjust(attempts, warnings) {
     if (attempts.every(({ end }) => end !== 'done'))

@@ -46,8 +46,16 @@ function parse(line: LogLine): JobEvent | 'ignored' | undefined {
     return { type: 'done', ...job, durationMs, waitMs };
   const error = getText(fields, 'error')?.replace(/^\*\* /, '') ?? (ENDS.has(event) ? state : undefined);
   const nextRetry = getNextRetry(state, job.attemptNumber, getNumber(fields, 'max_attempts'));
+  // A job may snooze for any time, which isn't logged.
+  const retryWaitMs = state === 'snoozed' ? Number.POSITIVE_INFINITY : undefined;
   const disposal = /^(?:discard|cancelled)/.test(state ?? '') ? 'discarded' : undefined;
-  return { type: 'failed', ...job, durationMs, waitMs, error, nextRetry, disposal };
+  return { type: 'failed', ...job, durationMs, waitMs, error, nextRetry, disposal, retryWaitMs };
 }
 
-export const oban: LogSystem = { name: 'Oban', createParser: () => parse };
+export const oban: LogSystem = {
+  name: 'Oban',
+  jobLayout:
+    /"event": ?"job:(?:start|stop|exception)|"event":"job:.{0,2000}"source":"oban"|"source":"oban".{0,2000}"event":"job:/,
+  missingSettings: ['visibilityTimeout'],
+  createParser: () => parse,
+};

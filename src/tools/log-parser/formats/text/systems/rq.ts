@@ -154,4 +154,12 @@ function endAbandonedAttempts(attempts: readonly ParsedAttempt[]): readonly Pars
   });
 }
 
-export const rq: LogSystem = { name: 'RQ', createParser, isSingleThreaded: true, adjust: endAbandonedAttempts };
+export const rq: LogSystem = {
+  name: 'RQ',
+  jobLayout:
+    /exception raised while executing|: Job OK \(|\bto FailedJobRegistry|\bWork.horse (?:was )?(?:killed|terminated)|has exceeded maximum retry attempts/,
+  missingSettings: ['visibilityTimeout'],
+  createParser,
+  isSingleThreaded: true,
+  adjust: endAbandonedAttempts,
+};

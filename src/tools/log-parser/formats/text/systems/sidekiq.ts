@@ -1,6 +1,6 @@
 import { getText } from '../jsonFields.ts';
 import { INTERRUPTED, type JobEvent, type LineParser, type LogLine, type LogSystem } from '../types.ts';
-import { parseCause, parseEnqueuedMs } from './activeJob.ts';
+import { parseCause, parseEnqueuedMs, parseRetryWaitMs } from './activeJob.ts';
 import { findDeadJobId, parseRetryState } from './sidekiqRetries.ts';
 
 /*
@@ -45,6 +45,9 @@ const BOOTED = /^Running in (?:j|truffle)?ruby /;
 /** ActiveJob's `retry_on` and `discard_on` handle the error, so Sidekiq logs “done”. A retry gets a new `jid`. */
 const ACTIVE_JOB =
   /\b(?<verb>Performing|Retrying|Stopped retrying|Discarded) (?<jobType>[A-Z][\w:]{0,200}) (?:\(Job ID: (?<id>[^\s)]{1,100})\) )?(?:from \w+\(|in \d|after \d|due to a )/;
+/** Only a job's last line has the time elapsed. */
+const JOB_LAYOUT =
+  /\belapsed=[\d.]{1,20}(?: [A-Z]{4,5})?(?::(?: \w{1,20}(?:\W.{0,30})?)?)?$(?<=\b[jt]id=.*)|\belapsed=[\d.]{1,20}(?: \S{1,200}){0,9}: fail$|(?:\bfail|\bJID-.{1,100}: \w{1,20}): [\d.]{1,20} sec$|"msg": ?"fail"/;
 const MAX_LENGTH = 4_000;
 const MAX_OWN_START_DELAY_MS = 1_000;
 
@@ -159,7 +162,6 @@ function createAttemptParser(): LineParser {
       if (verb === 'fail' && stopping.has(process)) return { ...event, isRequeued: true, error: INTERRUPTED };
       return verb === 'fail' && quietSinceMs.has(process) ? { ...event, maySuspend: true } : event;
     }
-    // Only a job's last line has the time elapsed.
     if (elapsed !== undefined && jid !== undefined && jid === current?.jobId && /^\w+$/.test(text)) return 'unread';
     const failedJob = failed.get(key);
     const error = failedJob === undefined ? undefined : parseError(text);
@@ -204,7 +206,14 @@ function createActiveJobParser(): (entry: Pick<Entry, 'text' | 'pid' | 'tid' | '
     if (verb === 'Retrying' && ownId !== undefined && !originalIds.has(ownId)) originalIds.set(ownId, jid);
     const nextRetry = verb === 'Retrying' ? 'announced' : 'ruledOut';
     const disposal = verb === 'Discarded' ? 'discarded' : undefined;
-    return { ...details, isFailure: true, error: parseCause(text), nextRetry, disposal };
+    return {
+      ...details,
+      isFailure: true,
+      error: parseCause(text),
+      nextRetry,
+      disposal,
+      retryWaitMs: parseRetryWaitMs(text),
+    };
   };
 }
 
@@ -220,10 +229,11 @@ function createParser(): LineParser {
   const running = new Map<string, { readonly start: JobEvent; details?: JobEvent }>();
 
   /** Rails' logger names no `jid`, and may use another time zone. Only one running job of the class can be meant. */
-  function addRailsLine({ message }: LogLine): 'echo' | undefined {
-    const jobType = ACTIVE_JOB.exec(message.slice(0, MAX_LENGTH))?.groups?.jobType;
+  function addRailsLine({ message }: LogLine): 'echo' | 'unread' | undefined {
+    const { verb, jobType } = ACTIVE_JOB.exec(message.slice(0, MAX_LENGTH))?.groups ?? {};
     const [job, ...others] = jobType ? [...running.values()].filter(({ start }) => start.jobType === jobType) : [];
-    if (job === undefined || others.length > 0) return undefined;
+    if (job === undefined || others.length > 0)
+      return verb === 'Discarded' || verb === 'Stopped retrying' ? 'unread' : undefined;
     const { jobId: jid, worker: pid, thread: tid } = job.start;
     const details = parseActiveJob({ text: message, pid, tid, jid });
     job.details = details ? { ...job.details, ...details } : job.details;
@@ -263,4 +273,9 @@ function createParser(): LineParser {
   };
 }
 
-export const sidekiq: LogSystem = { name: 'Sidekiq', createParser };
+export const sidekiq: LogSystem = {
+  name: 'Sidekiq',
+  jobLayout: JOB_LAYOUT,
+  missingSettings: ['visibilityTimeout', 'timeLimit'],
+  createParser,
+};

@@ -9,7 +9,7 @@ const RETRY = /"retry\\?" ?(?::|=>) ?(true|false|\d{1,9})/g;
 const RETRY_COUNT = /"retry_count\\?" ?(?::|=>) ?(\d{1,9})/;
 const RETRY_FOR = /"retry_for\\?" ?(?::|=>) ?"?\d/;
 const SKIPS_DEAD_SET = /"dead\\?" ?(?::|=>) ?false/;
-const DEAD_JOB = /^Adding dead \S{1,300} job ([\w-]{1,100})/;
+const DEAD_JOB = /^Adding dead .{1,300} job ([\w-]{1,100})/;
 /** The job's arguments may come before its options. */
 const MAX_LENGTH = 100_000;
 

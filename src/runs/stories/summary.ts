@@ -2,6 +2,7 @@ import { formatMoment } from '#common/format/clock.ts';
 import { formatMs } from '#common/format/duration.ts';
 import { capitalize } from '#common/utils/text.ts';
 import { plainText } from '#engine/narration/wording.ts';
+import { isIncompleteReplay, NO_HARM_IN_PART } from '#engine/simulation/log-evidence/incompleteReplay.ts';
 import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
 import { toKernelScript } from '#engine/simulation/scenarios/scenario.ts';
 import { formatOutcome } from '#worlds/common/picture/outcome.ts';
@@ -191,8 +192,9 @@ function summarizeSurvival(replays: Replays, findings: SurvivalFindings): Summar
     `But if nothing changes, the next ${formatMoment(replays.aheadMicros)} would bring ${nameTrouble(harmAhead)}.`;
   if (faults.length === 0)
     return {
-      headline: 'Nothing went wrong in this run.',
-      emphasis: 'Nothing went wrong',
+      ...(isIncompleteReplay(replays.run.scenario)
+        ? { headline: NO_HARM_IN_PART, emphasis: NO_HARM_IN_PART }
+        : { headline: 'Nothing went wrong in this run.', emphasis: 'Nothing went wrong' }),
       detail: joinSentences(`It had ${done}.`, warning),
       why: undefined,
     };

@@ -290,6 +290,11 @@ describe('a diagnosis', () => {
     expect(readReport(name).errors.map(({ jobCount }) => jobCount > 0)).toEqual(Array(count).fill(true));
   });
 
+  test('lists an error that a job logged itself with the failure that it belongs to', () => {
+    const { errors } = readReport('celery-logged-then-retried.log');
+    expect(errors.map(({ companions }) => companions.map(({ count }) => count))).toEqual([[6], [3]]);
+  });
+
   test('names both reasons for a Sidekiq job that starts again without an end', () => {
     expect(describeCase('sidekiq-iterable.log').errors[0]!.sentences).toMatch(/killed.*max_iteration_runtime/);
   });

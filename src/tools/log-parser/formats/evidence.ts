@@ -47,10 +47,11 @@ export class UnreadLines {
     if (owners.length > 0 && owners.every(isUnreadBy)) this.lines.push({ number: line.number, text });
   }
 
-  /** An application may imitate the layout, so a line is harmless if it names a done job and no failure. */
+  /** An application may imitate the layout, so a line is harmless if it names no failure, and a job whose every attempt is done. */
   listDoubtful(attempts: readonly ParsedAttempt[]): readonly number[] {
     if (this.lines.length === 0) return [];
-    const doneIds = new Set(attempts.filter(({ end }) => end === 'done').map(({ job }) => job));
+    const doneIds = new Set(attempts.map(({ job }) => job));
+    for (const { job, end } of attempts) if (end !== 'done') doneIds.delete(job);
     const isDoneId = (word: string) => /\D/.test(word) && doneIds.has(word);
     const isHarmless = (text: string) => !looksLikeFailure(text) && text.split(/JID-|[^\w-]+/).some(isDoneId);
     return this.lines.filter(({ text }) => !isHarmless(text)).map(({ number }) => number);

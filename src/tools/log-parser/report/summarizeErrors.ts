@@ -48,11 +48,12 @@ function toGroups(kind: Group['kind'], occurrences: readonly Occurrence[]): read
   return groups.map((group) => ({ ...group, kind, companions: [] }));
 }
 
-/** One failure often writes several errors. Lines that only one group's jobs logged join it. Returns the others. */
+/** One failure often writes several errors. Lines that only a group's jobs logged join the smallest such group. Returns the others. */
 function foldCompanions(failures: readonly Group[], lines: readonly Group[]): readonly Group[] {
   const hosts = failures
     .slice(0, MAX_HOSTS)
-    .map((group) => ({ group, jobs: new Set(group.items.map(({ job }) => job)) }));
+    .map((group) => ({ group, jobs: new Set(group.items.map(({ job }) => job)) }))
+    .sort((a, b) => a.jobs.size - b.jobs.size);
   return lines.filter(({ message, items }) => {
     const host = hosts.find(
       ({ group, jobs }) => items.length >= group.items.length / 2 && items.every(({ job }) => jobs.has(job)),

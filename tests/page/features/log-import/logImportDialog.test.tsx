@@ -39,9 +39,9 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-function openDialog(lines: readonly string[]) {
+function openDialog(lines: readonly string[], leftOut?: readonly string[]) {
   const onClose = vi.fn();
-  const logFile = { name: 'a.log', bytes: new TextEncoder().encode(lines.join('\n')) };
+  const logFile = { name: 'a.log', bytes: new TextEncoder().encode(lines.join('\n')), leftOut };
   return {
     ...render(<LogImportDialog openOtherFile={async () => undefined} logFile={logFile} onClose={onClose} />),
     onClose,
@@ -67,6 +67,12 @@ test('shows the progress of reading, and cancelling ends the worker', async () =
   expect(onClose).toHaveBeenCalled();
   await act(async () => unmount());
   expect(worker.isTerminated).toBe(true);
+});
+
+test('names a file that it left out once, and doesn’t call the rest free of errors', async () => {
+  await openDialog(TABLE, ['b.log']).worker.finish();
+  expect(screen.getAllByText(/b\.log/)).toHaveLength(1);
+  expect(screen.queryByText(/has no errors/)).toBeNull();
 });
 
 const readLines = (name: string) => readFileSync(`tests/tools/log-parser/${name}`, 'utf8').split('\n');

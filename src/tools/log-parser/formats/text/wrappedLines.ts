@@ -10,7 +10,7 @@ import { type JobEvent, reportsFailure } from './types.ts';
 
 const SAMPLE_LENGTH = 100_000;
 const MAX_WIDTH = 400;
-const OWN_OPENING = new RegExp(String.raw`^(?:\{"|\W{0,4}(?:[A-Z]{1,8}\W{1,3})?(?:${TIMESTAMP}))`);
+const OWN_OPENING = new RegExp(String.raw`^(?:\{"|Traceback \(|\W{0,4}(?:[A-Z]{1,8}\W{1,3})?(?:${TIMESTAMP}))`);
 
 /** What a break between these lines replaced. Undefined if the first line had room left. */
 type Seam = (line: string, next: string, width: number) => string | undefined;
@@ -52,8 +52,11 @@ const FACTS: readonly ((event: JobEvent) => boolean)[] = [
 /** For each of `FACTS`, how often the systems read it. */
 function countFacts(text: string): readonly number[] {
   const lines = text.split('\n').flatMap((content, number) => unwrapRecord({ number, content }) ?? []);
-  const parsed = SYSTEMS.flatMap((system) => lines.map(system.createParser()));
-  const events = parsed.filter((event) => typeof event === 'object').filter(({ isTentative }) => !isTentative);
+  const events = SYSTEMS.flatMap((system) => {
+    const parsed = lines.map(system.createParser()).filter((event) => typeof event === 'object');
+    const certain = parsed.filter(({ isTentative }) => !isTentative);
+    return certain.some(({ type }) => type !== 'details') ? certain : [];
+  });
   return FACTS.map((isFact) => countWhere(events, isFact));
 }
 

@@ -1,3 +1,4 @@
+import { power } from '#engine/simulation/kernel/mathematics.ts';
 import type { Omission } from '../formats/omission.ts';
 import type { ParsedAttempt } from '../formats/parsedAttempt.ts';
 import { hasFailed, hasRun, type TrackedJob } from './jobFates.ts';
@@ -7,7 +8,8 @@ const SLACK_MS = 600_000;
 const SLACK_FACTOR = 2;
 
 /** The longest that Sidekiq waits by default (lib/sidekiq/job_retry.rb). It stands in for any delay that isn't logged. */
-const assumeDelayMs = (attemptNumber: number): number => ((attemptNumber - 1) ** 4 + 15 + 30 * attemptNumber) * 1_000;
+const assumeDelayMs = (attemptNumber: number): number =>
+  (power(attemptNumber - 1, 4) + 15 + 30 * attemptNumber) * 1_000;
 
 function findLongestRetryWaitMs(jobs: readonly TrackedJob[]): number {
   let longestMs = 0;

@@ -108,7 +108,9 @@ function readSetting(run: Run, entry: ScenarioEntry, before: Parameters, after: 
     const option = readOption(row, after);
     if (option === undefined || row.appliesTo?.(after) === false) return { kind: 'fix', row };
     const replaced = readOption(row, before);
-    return option === replaced ? undefined : { kind: 'fix', row, option, replaced };
+    if (option !== replaced) return { kind: 'fix', row, option, replaced };
+    // A fix from the start may only keep a setting that a later action had changed.
+    return run.tried?.replaced && entry.atMs === run.tried.atMs ? { kind: 'fix', row, option } : undefined;
   }
   const slider = playground.sliders.find((other) => other.readSetting?.(before) !== other.readSetting?.(after));
   if (slider !== undefined) {

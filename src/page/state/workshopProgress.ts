@@ -14,6 +14,8 @@ export type WorkshopPlace = {
   readonly step?: string;
   /** Undefined for the whole workshop in TypeScript. */
   readonly plan?: Plan | undefined;
+  /** The keys of a link to the step's run and its moment, if the learner left it under way. */
+  readonly run?: string | undefined;
   /** The learner has reached the last page at some time. Paging back doesn't undo that. */
   readonly isFinished: boolean;
   readonly savedAtMs: number;
@@ -31,6 +33,7 @@ export const isPlace = (value: unknown): value is WorkshopPlace =>
   isStageId(value.stage) &&
   typeof value.step === 'string' &&
   (value.plan === undefined || isPlan(value.plan)) &&
+  (value.run === undefined || isString(value.run)) &&
   typeof value.isFinished === 'boolean' &&
   typeof value.savedAtMs === 'number';
 
@@ -58,8 +61,11 @@ export function useWorkshopPlaces(workshops: readonly Workshop[]): { readonly [l
 }
 
 /** The link that continues a workshop in the plan that the learner left, or else begins it. */
-export const getResumeLink = (workshop: Workshop, place: WorkshopPlace | undefined): string =>
-  to.lesson(workshop.lesson, place?.stage, getResumeStep(workshop, place), place?.plan);
+export function getResumeLink(workshop: Workshop, place: WorkshopPlace | undefined): string {
+  const step = getResumeStep(workshop, place);
+  const link = to.lesson(workshop.lesson, place?.stage, step, place?.plan);
+  return step && place?.run ? `${link}&${place.run}` : link;
+}
 
 /** Where a plan's own link continues. Undefined if the learner last worked in another plan, or the link says where to begin. */
 export function findPlaceInPlan(

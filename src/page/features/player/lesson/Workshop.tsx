@@ -20,6 +20,7 @@ import { useSessionStore } from '../../session/useSession.ts';
 import { useNavigationContext } from '../navigationContext.ts';
 import { findLinkedStep } from './findStep.ts';
 import { LessonPlayer } from './LessonPlayer.tsx';
+import { watchStepRun } from './stepRunWatcher.ts';
 import { useLinkedPlan } from './useLinkedPlan.ts';
 
 type WorkshopProps = { readonly link: OpenLesson };
@@ -71,14 +72,19 @@ function LoadedWorkshop({
       wholePath,
       wholePath.all.get(step.id) ?? wholePath.all.get(path.main[placed.index]!.step.id)!,
     );
+    const watcher = watchStepRun(session, lesson.id, step, (isByUser) => (hasActed || isByUser) && savePlace());
     const savePlace = () => {
       if (isOutdated) return;
-      saveWorkshopPlace(lesson.id, { stage, step: step.id, plan, isFinished });
+      saveWorkshopPlace(lesson.id, { stage, step: step.id, plan, run: watcher.getRunKeys(), isFinished });
       saveBookmark(`workshop.${lesson.id}`, { isFinished: isFinalStep(path, placed) });
     };
     if (hasActed) savePlace();
-    return subscribeToWorkshopWork(savePlace);
-  }, [hasActed, isOutdated, lesson, whole, path, placed, plan]);
+    const unsubscribe = subscribeToWorkshopWork(savePlace);
+    return () => {
+      unsubscribe();
+      watcher.stop();
+    };
+  }, [session, hasActed, isOutdated, lesson, whole, path, placed, plan]);
 
   const next = lessons[lessons.indexOf(lesson) + 1];
   const finish = next

@@ -1,0 +1,34 @@
+import {
+  betAndRun,
+  expect,
+  getPositionMicros,
+  LAPTOP,
+  pause,
+  primaryButton,
+  test,
+  waitForIdle,
+} from '../../support/journey.ts';
+
+test.for([
+  ['#/', /^Continue your workshop/],
+  ['#/workshops', /^Continue Workshop 5/],
+] as const)(
+  'after a restart, Continue on %s opens the step’s run where it was left',
+  async ([start, name], { open }) => {
+    const { page } = await open('#/learn/05-streams?step=dotnet', LAPTOP);
+    await primaryButton(page).getByText('Place your bet').click();
+    await betAndRun(page);
+    await expect.poll(() => getPositionMicros(page)).toBeGreaterThan(500_000);
+    await pause(page);
+    const leftMicros = await getPositionMicros(page);
+    const url = page.url().replace(/#.*/, start);
+    await page.goto('about:blank');
+
+    const next = await page.context().newPage();
+    await next.goto(url);
+    await next.getByRole('link', { name }).click();
+    await waitForIdle(next);
+    await expect.poll(() => getPositionMicros(next)).toBeCloseTo(leftMicros, -1);
+    expect(await next.locator('[data-answers]').count()).toBe(0);
+  },
+);

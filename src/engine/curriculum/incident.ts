@@ -51,9 +51,13 @@ export type Incident<W extends WorldTypes = WorldTypes, RemedyId extends string 
     readonly threshold: number;
     /** The run goes on for this long before it pauses, so that the picture has its evidence. */
     readonly delay?: number;
+    /** For a text about a state that its meter only adds up: it's true while this other meter is at zero. */
+    readonly whileZero?: string;
   };
   /** How long a try lasts, if not 24 s. It's shown in at most 12 s. */
   readonly trySeconds?: number;
+  /** The meter whose failure the debrief explains, if the alert's only follows from it. */
+  readonly explainedOutcomeId?: string;
   /** The debrief ends with this. */
   readonly afterword?: string;
   readonly seeds: readonly number[];

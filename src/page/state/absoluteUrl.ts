@@ -1,4 +1,5 @@
 import type { PageLiveSession } from './liveSession.ts';
+import { isLocalUrl } from './publishedUrl.ts';
 
 /** The live session, if a live server serves this page. */
 export type LiveHost = Pick<PageLiveSession, 'getBaseUrl'> | undefined;
@@ -27,6 +28,14 @@ export function getOtherSiteUrl(): string | undefined {
 
 /** Whether links stop working when the live server shuts down. */
 export const areLinksTemporary = (): boolean => getPublicSiteUrl() === '';
+
+export const LOCAL_LINK_WARNING = 'Other devices can’t open this address, so use a hosted copy of Lockstep.';
+
+/** Warns the sender of a link that its recipient may be unable to open. */
+export function describeLinkReach(url: string): string | undefined {
+  if (isLocalUrl(url)) return LOCAL_LINK_WARNING;
+  return areLinksTemporary() ? 'The link works only while the laptop that serves this page is on.' : undefined;
+}
 
 /** Whether a live server serves this page, even if this tab takes no part in its session. */
 export const isServedLive = (): boolean => document.documentElement.dataset.live !== undefined;

@@ -38,6 +38,8 @@ export type PresenterSession = LiveSessionBase & {
 
 export type ParticipantSession = LiveSessionBase & {
   readonly role: 'participant';
+  /** The live session's name. Each new workshop has another. */
+  readonly workshop: string;
   readonly placeBet: (scenario: Scenario, answerIndex: number) => void;
   /** Votes for an option, or reports a goal as met. It counts only while the presenter has that poll open. */
   readonly answerPoll: (poll: Poll, answerIndex: number) => void;

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { Button, type ButtonStyleProps } from './Button.tsx';
+import styles from './CopyButton.module.css';
 import { copyText } from './clipboard.ts';
 import { useIsStaticPage } from './staticPage.ts';
 
@@ -24,6 +25,16 @@ export function useCopy(): { readonly status: string | undefined; readonly copy:
   };
 }
 
+/** The hidden label keeps the button's width, so that its neighbours don't move while it shows a status. */
+export function CopyLabel({ status, children }: { readonly status: string | undefined; readonly children: string }) {
+  if (status === undefined) return <span key="label">{children}</span>;
+  return (
+    <span key="status" className={styles.status} data-label={children}>
+      {status}
+    </span>
+  );
+}
+
 type CopyButtonProps = Pick<ButtonStyleProps, 'size'> & {
   readonly text: string;
   readonly className?: string | undefined;
@@ -36,7 +47,7 @@ export function CopyButton({ text, children, ...style }: CopyButtonProps) {
   if (isStatic) return null;
   return (
     <Button {...style} aria-live="polite" onClick={() => copy(text)}>
-      {status ?? children}
+      <CopyLabel status={status}>{children}</CopyLabel>
     </Button>
   );
 }

@@ -17,7 +17,7 @@ import { selectPlayground } from '../playback/selectPlayground.ts';
 
 /* An incident is played in ticks of viewing time, from its setup's opening. */
 
-const TICKS_PER_SECOND = 10;
+export const TICKS_PER_SECOND = 10;
 const FAULT_SECOND = 2;
 const MAX_ALERT_SECOND = 30;
 const DEFAULT_TRY_SECONDS = 24;

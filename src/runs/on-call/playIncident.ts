@@ -16,6 +16,7 @@ import { isLevel } from '../stories/harms.ts';
 import { getFixText } from '../stories/help.ts';
 import { getSystemSentence } from '../stories/plainWords.ts';
 import type { Chart } from '../stories/story.ts';
+import { type AlertState, listAlertStates } from './alertStates.ts';
 import type { IncidentRun } from './incidentRun.ts';
 import type { Deal } from './shift.ts';
 import { playTries, readSeries, type Try } from './tries.ts';
@@ -33,8 +34,10 @@ export type PlayedOption = {
   readonly scenario: Scenario;
   readonly harm: Counter;
   readonly cost: Counter | undefined;
-  /** When the harm ends, if it does, and whether it would have ended without this change too. */
-  readonly stop: { readonly atMicros: Micros; readonly isNeedless: boolean } | undefined;
+  /** At each of the incident's `times`. */
+  readonly alertStates: readonly AlertState[];
+  /** Set if the harm ends. It may have ended without this change too. */
+  readonly stop: { readonly isNeedless: boolean } | undefined;
   /** For the debrief: its chart, its usual name and its cost in a real system. */
   readonly chart: Chart;
   readonly term: string | undefined;
@@ -74,7 +77,8 @@ export function playIncident({ incidentId, seed }: Deal): PlayedIncident {
     amount: isLevel(meter) ? Math.max(...series.slice(run.alertIndex)) : series.at(-1)!,
   });
 
-  function toOption({ id, remedy, run: own, series, stopIndex, cost }: Try): PlayedOption {
+  function toOption(played: Try): PlayedOption {
+    const { id, remedy, run: own, series, stopIndex, cost } = played;
     const [verdict, sentence] = incident.options[id]!;
     const isChange = own !== run;
     const isNeedless = verdict !== 'fixes' && unattended.stopIndex !== undefined;
@@ -94,7 +98,8 @@ export function playIncident({ incidentId, seed }: Deal): PlayedIncident {
       scenario: own.scenario,
       harm: count(outcome, own),
       cost: cost && count(cost.outcome, own),
-      stop: stopIndex === undefined ? undefined : { atMicros: times[stopIndex]!, isNeedless },
+      alertStates: listAlertStates(incident, outcome, played, unattended),
+      stop: stopIndex === undefined ? undefined : { isNeedless },
       chart: drawChart(source, outcome, lines, marks, costFigures),
       term: text?.term,
       price: text && uncapitalize(getFirstSentence(text.price).replaceAll('`', '')),
@@ -102,7 +107,8 @@ export function playIncident({ incidentId, seed }: Deal): PlayedIncident {
   }
 
   const replays = openReplays({ scenario: run.scenario, endMicros: times.at(-1)! });
-  const match = findFailure(replays, outcome, findCause(replays, outcome))?.match;
+  const explained = run.playground.outcomes.find(({ id }) => id === incident.explainedOutcomeId) ?? outcome;
+  const match = findFailure(replays, explained, findCause(replays, explained))?.match;
   return {
     system: incident.briefing ?? getSystemSentence(run, []),
     scenario: run.scenario,

@@ -7,8 +7,8 @@ import { type IncidentListing, incidentIndex } from '#worlds/registry/incidentIn
 
 const SHIFT_LENGTH = 5;
 export const MAX_POINTS = 100;
-const MIN_POINTS = 20;
-const PENALTIES = { fixes: 0, helps: 20, fails: 40 };
+export const MIN_POINTS = 20;
+export const PENALTIES = { fixes: 0, helps: 20, fails: 40 };
 
 export type Deal = { readonly incidentId: string; readonly seed: number };
 
@@ -60,6 +60,9 @@ const getVerdict = (deal: Deal, optionId: string | undefined) =>
 
 export const isSolved = (deal: Deal, tries: readonly string[] = []): boolean =>
   getVerdict(deal, tries.at(-1)) === 'fixes';
+
+export const isShiftSolved = (deals: readonly Deal[], tries: Tries): boolean =>
+  deals.every((deal, index) => isSolved(deal, tries[index]));
 
 /** What an incident is worth after some tries. */
 export const getPoints = (deal: Deal, tries: readonly string[]): number =>

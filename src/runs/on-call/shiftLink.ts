@@ -1,16 +1,19 @@
 import { formatCounted } from '#common/format/format.ts';
+import { MAX_LINK_LENGTH, refuseLongLink } from '#engine/simulation/scenarios/linkFormat.ts';
+import { normaliseLink } from '#engine/simulation/scenarios/normaliseLink.ts';
 import type { Checked } from '#engine/simulation/scenarios/types.ts';
 import { accept, describeValue, refuse } from '#engine/simulation/scenarios/validation.ts';
 import { areValidTries, type Deal, findListing, getListing, isSolved, type Tries } from './shift.ts';
 
 /*
  * `#/on-call?beat=ca_b&shift=2_queue-1.3_raft-2.1`. `shift` has the number of incidents, and then each with its seed.
- * `beat` has a challenger's tries, and `repeat` says that they knew an incident. Both come first, so that a link that
- * is cut short lacks an incident.
+ * `beat` has a challenger's tries, `repeat` says that they knew an incident, and `play` lets their own browser recognise
+ * the link. These come first, so that a link that is cut short lacks an incident.
  */
 
 const MAX_INCIDENTS = 10;
 const LETTERS = 'abcd';
+const KEYS = ['repeat', 'play', 'beat', 'shift'];
 
 /** A shift, and the tries of whoever sent it as a challenge. */
 export type LinkedShift = {
@@ -18,6 +21,7 @@ export type LinkedShift = {
   readonly rival?: Tries | undefined;
   /** The challenger had seen some of its incidents before. */
   readonly isRivalsRepeat?: boolean | undefined;
+  readonly rivalsPlayId?: string | undefined;
 };
 
 export const formatShift = (deals: readonly Deal[]): string =>
@@ -35,16 +39,23 @@ const formatTries = (deal: Deal, tries: readonly string[]): string =>
 const parseTries = (deal: Deal, letters: string): readonly string[] =>
   Array.from(letters, (letter) => listOptionIds(deal)[LETTERS.indexOf(letter)] ?? '');
 
-export function writeShiftLink({ deals, rival, isRivalsRepeat }: LinkedShift): string {
+export function writeShiftLink({ deals, rival, isRivalsRepeat, rivalsPlayId }: LinkedShift): string {
   const beat = rival && `beat=${rival.map((tries, index) => formatTries(deals[index]!, tries)).join('_')}&`;
-  return `#/on-call?${isRivalsRepeat ? 'repeat=1&' : ''}${beat ?? ''}shift=${formatShift(deals)}`;
+  const play = rivalsPlayId ? `play=${encodeURIComponent(rivalsPlayId)}&` : '';
+  return `#/on-call?${isRivalsRepeat ? 'repeat=1&' : ''}${play}${beat ?? ''}shift=${formatShift(deals)}`;
 }
 
-/** Undefined if the address names no shift. */
-export function readShiftLink(query: URLSearchParams): Checked<LinkedShift> | undefined {
+/** Undefined if the address names no shift. It undoes what happens to links in transit. */
+export function readShiftLink(sent: URLSearchParams): Checked<LinkedShift> | undefined {
+  // A query that an app has encoded arrives as one key without a value.
+  const link = `#/on-call?${Array.from(sent, ([key, value]) => (value === '' ? key : `${key}=${value}`)).join('&')}`;
+  if (link.length > MAX_LINK_LENGTH) return refuseLongLink(link);
+  const query = new URLSearchParams(normaliseLink(link).split('?').slice(1).join('&'));
   const [shift, beat] = [query.get('shift'), query.get('beat')];
-  if (shift === null)
-    return beat === null ? undefined : refuse('shift', 'shift is missing: expected a list of incidents');
+  if (shift === null) {
+    const isCutShort = [...query.keys()].some((key) => KEYS.some((known) => known.startsWith(key)));
+    return isCutShort ? refuse('shift', 'shift is missing: expected a list of incidents') : undefined;
+  }
   const deals = readDeals(shift);
   if (!deals.ok) return deals;
   if (beat === null) return accept({ deals: deals.value });
@@ -56,7 +67,8 @@ export function readShiftLink(query: URLSearchParams): Checked<LinkedShift> | un
   const wrong = deals.value.findIndex(
     (deal, index) => !areValidTries(deal, rival[index]!) || !isSolved(deal, rival[index]),
   );
-  if (wrong < 0) return accept({ deals: deals.value, rival, isRivalsRepeat: query.has('repeat') });
+  const rivalsPlayId = query.get('play') ?? undefined;
+  if (wrong < 0) return accept({ deals: deals.value, rival, isRivalsRepeat: query.has('repeat'), rivalsPlayId });
   const tries = describeValue(parts[wrong]);
   return refuse(
     'beat',

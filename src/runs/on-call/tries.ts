@@ -64,11 +64,12 @@ export function playTries({ remedies }: Deck, incident: Incident, seed: number) 
   return { outcome, unattended: play('nothing'), tries: Object.keys(incident.options).map(play) };
 }
 
-/** A count has stopped when it no longer rises, and a level when it stays within its limit. */
+/** At each sample: whether a count rises, or a level is beyond its limit. */
+export const markHarm = (outcome: Outcome, series: readonly number[]): readonly boolean[] =>
+  series.map((figure, index) => (isLevel(outcome) ? isTrouble(outcome, figure) : figure > (series[index - 1] ?? 0)));
+
 function findStopIndex(outcome: Outcome, series: readonly number[], alertIndex: number): number | undefined {
-  const isHarmful = (figure: number, index: number) =>
-    isLevel(outcome) ? isTrouble(outcome, figure) : figure > (series[index - 1] ?? 0);
-  const stopIndex = Math.max(alertIndex, series.findLastIndex(isHarmful)) + 1;
+  const stopIndex = Math.max(alertIndex, markHarm(outcome, series).lastIndexOf(true)) + 1;
   return series.length - stopIndex >= QUIET_SHARE * (series.length - alertIndex) ? stopIndex : undefined;
 }
 

@@ -95,6 +95,25 @@ test('one key leads the projector, and the phones are touched only to answer', a
   );
 });
 
+test('a phone that changed its bet offline is told that the earlier one counted', async ({ room }) => {
+  const network = await room.startProxy();
+  const projector = await room.openPresenter(PROJECTOR);
+  const phone = await room.open(network.url);
+  await projector.getByRole('dialog').getByText('1 here').waitFor();
+  await projector.keyboard.press('Escape');
+  await projector.evaluate(() => location.assign('#/learn/05-streams?step=dotnet'));
+  await pressPageDown(projector, 'Place your bet');
+  await answers(phone).first().tap();
+  await projector.getByText(/1 of 1 ha\w+ bet/).waitFor();
+  await waitForIdle(phone);
+  network.cut();
+  await answers(phone).last().tap();
+  await primaryButton(projector).getByText(/^Run /).click();
+  await waitForIdle(projector);
+  network.restore();
+  await expectInView(phone.getByText(/earlier answer counted/));
+});
+
 test.for([
   {
     kind: 'bet',

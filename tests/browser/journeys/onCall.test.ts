@@ -132,3 +132,79 @@ test.for(dealShift(2))('$incidentId fits a phone, with its picture and all optio
   for (const option of await options(page).all()) await expectInView(option);
   expect(await getHorizontalOverflow(page)).toBe(0);
 });
+
+const [ONLY] = DEALS as [Deal];
+
+test('Back returns to a result from its debrief and from a replay, and so does the start page', async ({ open }) => {
+  const { page } = await open(writeShiftLink({ deals: [ONLY] }), LAPTOP);
+  const score = (text: string) => page.getByRole('heading', { name: text }).waitFor();
+  await press(page, 'Start the shift');
+  await tryOption(page, ONLY, 'fails');
+  await press(page, 'Choose again');
+  await solve(page, ONLY);
+  await press(page, 'Debrief');
+  await page.getByRole('link', { name: 'Open it in the playground' }).press('Enter');
+  await waitForPlayer(page);
+  await page.goBack();
+  await button(page, 'Back to your score').waitFor();
+  await page.goBack();
+  await score('60 of 100');
+
+  await press(page, 'Play these again');
+  await reachAlert(page);
+  await page.goBack();
+  await score('60 of 100');
+  await press(page, 'Continue your replay');
+  await solve(page, ONLY);
+  await score('100 of 100');
+  await page.goBack();
+  await page.reload();
+  await score('60 of 100');
+  await page.goto(page.url().replace(/\?.*/, ''));
+  await press(page, 'See your last score');
+  await score('100 of 100');
+});
+
+test.for([LAPTOP, PHONE])(
+  'a challenge moves no button, warns of localhost, and knows its sender',
+  async (device, { open }) => {
+    const { page } = await open(writeShiftLink({ deals: [ONLY] }), device);
+    await press(page, 'Start the shift');
+    await solve(page, ONLY);
+    await button(page, 'Another shift').waitFor();
+    const locate = () => Promise.all(['Another shift', 'Play these'].map((name) => button(page, name).boundingBox()));
+    const before = await locate();
+    await press(page, 'Challenge a colleague');
+    await button(page, 'Copied').waitFor();
+    expect(await locate()).toEqual(before);
+    await expectInView(page.getByText(/^Other devices can’t open/));
+
+    const link = (await page.locator('pre').innerText()).replace(/^[^#]*/, '');
+    await page.goto(page.url().replace(/#.*/, link));
+    await page.getByText(/your own challenge/).waitFor();
+    expect(await page.getByText(/draw/).count()).toBe(0);
+
+    const { page: colleague } = await open(link.replace(/\?(.*)/, (_, keys) => `?${encodeURIComponent(keys)}`));
+    await colleague.getByText(/100 of 100.*Can you match that/).waitFor();
+    await press(colleague, 'Start the shift');
+    await solve(colleague, ONLY);
+    await colleague.getByText(/^It’s a draw/).waitFor();
+  },
+);
+
+test('a score that the storage refuses has a warning, and survives a reload', async ({ open }) => {
+  const { page } = await open(writeShiftLink({ deals: [ONLY] }), PHONE);
+  await page.addInitScript(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException('Full', 'QuotaExceededError');
+    };
+  });
+  await page.reload();
+  await press(page, 'Start the shift');
+  await solve(page, ONLY);
+  const warning = page.getByRole('alert').filter({ hasText: 'storage is full or blocked' });
+  await expectInView(warning);
+  await page.reload();
+  await page.getByRole('heading', { name: '100 of 100' }).waitFor();
+  await expectInView(warning);
+});

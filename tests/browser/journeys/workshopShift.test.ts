@@ -115,7 +115,34 @@ liveTest('two phones play at their own pace, and the screen ranks their first pl
     projector.waitForEvent('download'),
     menuItem(projector, /^Keep this workshop/).click(),
   ]);
-  expect(readFileSync(await download.path(), 'utf8')).toContain('2 finished, with 300, 260 points');
+  // The slow phone finished after the reveal.
+  expect(readFileSync(await download.path(), 'utf8')).toContain('1 finished, with 260 points');
+});
+
+liveTest('a new workshop starts without the last one’s plays', async ({ room }) => {
+  const projector = await room.openPresenter(PROJECTOR);
+  const phone = await room.openParticipant(PHONE);
+  async function begin(): Promise<void> {
+    await projector.getByLabel('Length').selectOption('own');
+    await projector.getByLabel('Your plan’s link').fill('#/learn/05-streams?steps=recap');
+    await button(projector, 'Begin').click();
+    await button(projector, 'Play a shift on call').click();
+  }
+  async function finishShift(firstTries: readonly string[]): Promise<void> {
+    await startShift(phone);
+    for (const [index, ids] of [firstTries, ['fewer'], ['spread']].entries()) await playIncident(phone, index, ids);
+    await game(phone).getByRole('button', { name: 'Back to the workshop' }).last().press('Enter');
+  }
+  await begin();
+  await finishShift(['aside']);
+  await projector.getByText('1 finished: 300 points').waitFor();
+  await button(projector, '1 here').click();
+  await button(projector, 'Start a new workshop …').click();
+  await Promise.all([projector.waitForEvent('load'), button(projector, 'Start a new workshop$').click()]);
+  await phone.goto(phone.url().replace(/#.*/, ''));
+  await begin();
+  await finishShift(['spread', 'aside']);
+  await projector.getByText('1 finished: 260 points').waitFor();
 });
 
 liveTest.for(lessons)('the answers of $id fit the screen', async ({ id }, { room }) => {

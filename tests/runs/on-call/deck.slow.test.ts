@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { startRun } from '#runs/analysis/run.ts';
+import { listAlertStates } from '#runs/on-call/alertStates.ts';
 import { playIncident } from '#runs/on-call/playIncident.ts';
-import { listFairVerdicts, playTries } from '#runs/on-call/tries.ts';
+import { listFairVerdicts, playTries, readSeries } from '#runs/on-call/tries.ts';
 import { viewingToMicros } from '#runs/playback/playground.ts';
 import { takeSample } from '#runs/playback/scoreboard.ts';
 import { decks } from '#worlds/registry/incidents.ts';
@@ -12,7 +13,7 @@ const incidents = Object.values(decks).flatMap((deck) =>
 
 describe.each(incidents)('%s', (incidentId, incident, deck) => {
   it.each(incident.seeds)('with seed %i, each option’s figures allow its verdict', (seed) => {
-    const { unattended, tries } = playTries(deck, incident, seed);
+    const { outcome, unattended, tries } = playTries(deck, incident, seed);
     for (const played of tries)
       expect(listFairVerdicts(played, unattended), played.id).toContain(incident.options[played.id]![0]);
 
@@ -20,6 +21,17 @@ describe.each(incidents)('%s', (incidentId, incident, deck) => {
     expect(samples[alertIndex]!.atMicros - faultMicros, 'the wait for the alert').toBeLessThanOrEqual(
       viewingToMicros(scenario, 20_000),
     );
+
+    for (const played of tries) {
+      const states = listAlertStates(incident, outcome, played, unattended);
+      const isFixed = incident.options[played.id]![0] === 'fixes';
+      if (played.id === 'nothing') expect(states[alertIndex], 'the alert').toBe('firing');
+      if (isFixed) expect(states.at(-1), played.id).toBe('stopped');
+      // A player sees the two counters apart before the banner says that a change has worked.
+      const shownIndex = states.indexOf('stopped');
+      if (isFixed && played.id !== 'nothing')
+        expect(played.series[shownIndex], played.id).toBeLessThan(unattended.series[shownIndex]!);
+    }
 
     // The page's picture replays a try's scenario from its start.
     const { run } = tries.find(({ id }) => incident.options[id]![0] === 'fixes')!;
@@ -40,4 +52,28 @@ it.each([
   ['a costly change ends a harm that would have gone on', 'database-5', 'confirm', false],
 ])('%s', (_, incidentId, optionId, isNeedless) => {
   expect(playIncident({ incidentId, seed: 1 }).options[optionId]!.stop).toMatchObject({ isNeedless });
+});
+
+/** For each option: another meter's figures from the alert on, with the banner's state at each. */
+function readBanners(incidentId: string, seed: number, outcomeId: string) {
+  const [, incident, deck] = incidents.find(([id]) => id === incidentId)!;
+  const { outcome, unattended, tries } = playTries(deck, incident, seed);
+  return tries.map((played) => {
+    const states = listAlertStates(incident, outcome, played, unattended);
+    const meter = played.run.playground.outcomes.find(({ id }) => id === outcomeId)!;
+    const samples = readSeries(played.run, meter).map((figure, index) => ({ figure, state: states[index] }));
+    return { id: played.id, samples: samples.slice(played.run.alertIndex) };
+  });
+}
+
+it.each([1, 2, 3])('leader-4’s alert never stands above a short queue, with seed %i', (seed) => {
+  for (const { id, samples } of readBanners('leader-4', seed, 'openJobs')) {
+    for (const { figure, state } of samples) if (state === 'firing') expect(figure, id).toBeGreaterThan(3);
+    expect(samples.at(-1)!.state, id).toBe(id === 'shorter' ? 'stopped' : 'firing');
+  }
+});
+
+it.each(['leader-1', 'leader-2'])('%s says that nobody leads only while nobody does', (incidentId) => {
+  const samples = readBanners(incidentId, 1, 'leadersNow').flatMap((option) => option.samples);
+  expect(samples.filter(({ figure, state }) => state === 'firing' && figure > 0)).toEqual([]);
 });

@@ -132,3 +132,37 @@ describe('a challenge link', () => {
       }),
     ));
 });
+
+describe('a challenge in transit', () => {
+  const deals = dealShift(1, { length: 2 });
+  const rival = deals.map((deal) => listIds(deal, 'fixes').slice(0, 1));
+  const challenge = { deals, rival, isRivalsRepeat: true, rivalsPlayId: 'x7' };
+  const keys = writeShiftLink(challenge).split('?')[1]!;
+  const readKeys = (text: string) => readShiftLink(new URLSearchParams(text));
+
+  it.each([
+    ['percent-encoded', encodeURIComponent(keys)],
+    ['percent-encoded twice', encodeURIComponent(encodeURIComponent(keys))],
+    ['escaped as HTML', keys.replaceAll('&', '&amp;')],
+    ['wrapped in a quoted mail', `${keys.slice(0, -9)}\n> ${keys.slice(-9)}`],
+    ['quoted-printable', keys.replaceAll('=', '=3D')],
+    ['followed by punctuation', `${keys}).`],
+    ['followed by a tracker', `${keys}?utm_source=mail`],
+    ['followed by a text fragment', `${keys}:~:text=score`],
+  ])('opens if it’s %s', (_, text) => {
+    expect(readKeys(text)).toEqual({ ok: true, value: challenge });
+  });
+
+  it('is refused wherever it’s cut', () => {
+    for (let length = 1; length < keys.length; length++)
+      expect(readKeys(keys.slice(0, length))?.ok, keys.slice(0, length)).toBe(false);
+  });
+
+  it('has the length limit of other links', () => {
+    expect(readKeys(`${keys}&x=${'a'.repeat(20_000)}`)).toMatchObject({ ok: false, problem: { where: 'link' } });
+  });
+
+  it.each(['', 'theme=dark', 'utm_source=mail'])('isn’t expected in “%s”', (text) => {
+    expect(readKeys(text)).toBeUndefined();
+  });
+});

@@ -100,12 +100,13 @@ export type SplitLink = {
   readonly ignored: readonly string[];
 };
 
+export const refuseLongLink = (text: string) =>
+  refuse('link', `the link is ${text.length} characters long: expected at most ${MAX_LINK_LENGTH}`);
+
 /** Splits a link into its keys, after undoing changes made in transit (`normaliseLink.ts`). */
 export function splitLink(text: unknown): Checked<SplitLink> {
   if (typeof text !== 'string') return refuse('link', `the link is ${describeValue(text)}: expected text`);
-  if (text.length > MAX_LINK_LENGTH) {
-    return refuse('link', `the link is ${text.length} characters long: expected at most ${MAX_LINK_LENGTH}`);
-  }
+  if (text.length > MAX_LINK_LENGTH) return refuseLongLink(text);
   const query = extractQuery(text);
   if (!query.ok) return query;
   const split = splitQuery(query.value, KEYS);

@@ -26,7 +26,7 @@ function joinLines(text: string): string {
     // marks.
     .replace(/\n[\s>]+|[\s\p{Cf}]/gu, '');
   // Quoted-printable encodes `=` as `=3D`, and marks a soft line break with a lone `=`.
-  return /[?&][rs]=3D/.test(joined) ? joined.replace(/=(3D)?/g, (_, equals) => (equals ? '=' : '')) : joined;
+  return /[?&](?:[rs]|shift)=3D/.test(joined) ? joined.replace(/=(3D)?/g, (_, equals) => (equals ? '=' : '')) : joined;
 }
 
 /** Invalid escape sequences are left unchanged. */

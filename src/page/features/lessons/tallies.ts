@@ -24,6 +24,8 @@ export type RoomTallies = {
   /** These two add to the workshop's record. */
   readonly recordGame: (game: ShownGame) => void;
   readonly recordSetting: (setting: ShownSetting) => void;
+  /** A shift's results close once its answers are shown. */
+  readonly recordShiftReveal: (shift: string, isRevealed: boolean) => void;
 };
 
 export const getSettingKey = (goal: Poll, actionId: string): string => `${goal.key} ${actionId}`;

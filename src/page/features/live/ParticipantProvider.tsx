@@ -70,6 +70,7 @@ export function ParticipantProvider({ client, children }: ParticipantProviderPro
 function createParticipantSession(client: ParticipantClient): ParticipantSession {
   return {
     role: 'participant',
+    workshop: client.workshop,
     attach: client.attach,
     getBaseUrl: client.getBaseUrl,
     placeBet: client.placeBet,

@@ -64,7 +64,13 @@ export function PresenterProvider({ client, children }: PresenterProviderProps) 
       recordQuestion: client.recordQuestion,
       keep: () => client.notes.execute({ do: 'keep' }),
       Result: RoomResult,
-      tallies: { submissions, totalCount, recordGame: client.recordGame, recordSetting: client.recordSetting },
+      tallies: {
+        submissions,
+        totalCount,
+        recordGame: client.recordGame,
+        recordSetting: client.recordSetting,
+        recordShiftReveal: client.recordShiftReveal,
+      },
     }),
     [client, counts, areRevealed, submissions, totalCount],
   );

@@ -116,6 +116,7 @@ type ParticipantState = {
 };
 
 export type ParticipantClient = {
+  readonly workshop: string;
   readonly store: StoreApi<ParticipantState>;
   readonly attach: (session: Session) => () => void;
   readonly getBaseUrl: () => string;
@@ -609,6 +610,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
   }
 
   return {
+    workshop: name,
     store,
     getBaseUrl: () => `${location.origin}${location.pathname}`,
     placeBet,

@@ -33,6 +33,7 @@ const ANSWER_STATUS = {
 const NAME_UNSAVED = 'This browser can’t save your name, so a reload may lose it.';
 const SENDING = 'Sending …';
 const LATE_ANSWER = 'Your last answer arrived too late to count.';
+const LATE_CHANGE = 'Your change came too late, so your earlier answer counted.';
 const ALREADY_ANSWERED = 'This question is closed.';
 const COUNTDOWN_INTERVAL_MS = 250;
 
@@ -139,7 +140,7 @@ export function FollowingBar({ children }: { readonly children?: ReactNode }) {
   function getStatus(): string {
     if (isOutdated) return OUTDATED;
     if (server) return `You are ${formatAddress(server)}.`;
-    if (isBetLate) return LATE_ANSWER;
+    if (isBetLate) return Object.hasOwn(bets, closedQuestion ?? '') ? LATE_CHANGE : LATE_ANSWER;
     if (!openPoll && !isBetting) return 'You’re following the screen.';
     const question = openPoll?.key ?? getQuestionKey(opened);
     const status = ANSWER_STATUS[openPoll?.kind ?? 'bet'];

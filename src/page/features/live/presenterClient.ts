@@ -45,6 +45,7 @@ import { packActors, unpackActors } from './actors.ts';
 import { packArmed } from './armedButtons.ts';
 import { browserStorage } from './browserStorage.ts';
 import { countRecordedBets, findBettingStatus, findClosedBets, getBetRoundKey } from './closedBets.ts';
+import { applyShiftReveal, listCountedSubmissions } from './closedShifts.ts';
 import { getServerId, openLiveConnection } from './connection.ts';
 import { createLiveNotes } from './liveNotes.ts';
 import { acceptsParticipantActions, findActionObstacle } from './participantActions.ts';
@@ -63,6 +64,7 @@ export type PresenterClient = {
   readonly recordQuestion: (opened: Scenario) => void;
   readonly recordGame: Recorder['recordGame'];
   readonly recordSetting: Recorder['recordSetting'];
+  readonly recordShiftReveal: (shift: string, isRevealed: boolean) => void;
   /** Starts a new round of bets on the current question, although the room has seen its answer. */
   readonly askAgain: () => void;
   /** Makes this window the presenter again after another one has replaced it. */
@@ -378,7 +380,7 @@ export function createPresenterClient(
   /** Bets, sentences, dares and programs come from the record, which is complete even while a restarted server is not. */
   function showSubmissions(): void {
     const record = recorder.read();
-    const submissions = Object.values(record.submissions);
+    const submissions = listCountedSubmissions(record);
     const roundKey = getBetRoundKey(record, ask);
     store.setState({
       question: ask,
@@ -469,6 +471,11 @@ export function createPresenterClient(
     },
     recordSetting(setting) {
       if (!store.getState().isReplaced) recorder.recordSetting(setting);
+    },
+    recordShiftReveal(shift, isRevealed) {
+      if (store.getState().isReplaced) return;
+      recorder.update({ closedShifts: applyShiftReveal(recorder.read(), shift, isRevealed) });
+      showSubmissions();
     },
     attach(next) {
       session = next;

@@ -22,6 +22,7 @@ import {
   type SessionSummary,
 } from '../room/sessionSummary.ts';
 import { getShiftResults } from '../room/shiftResults.ts';
+import { listCountedSubmissions } from './closedShifts.ts';
 import { getRecordedPolls, getRecordedRuns, type WorkshopRecord } from './workshopRecord.ts';
 
 export const getLessonTitle = (id: string): string =>
@@ -73,7 +74,7 @@ function summarizeTries({ settings }: WorkshopRecord, submissions: readonly Subm
 
 /** Sentences, programs and rules are sorted, so that their order tells nothing about who wrote them, or when. */
 export function summarizeRecord(record: WorkshopRecord): SessionSummary {
-  const submissions = Object.values(record.submissions);
+  const submissions = listCountedSubmissions(record);
   return {
     title: getLessonTitle(record.lesson),
     date: new Date(record.updatedAtMs || Date.now()),

@@ -10,6 +10,7 @@ import {
 } from '../room/recordedRuns.ts';
 import { browserStorage, type DeviceStorage } from './browserStorage.ts';
 import { closedBetsSchema, countRecordedBets, listLaterRoundKeys } from './closedBets.ts';
+import { closedShiftsSchema } from './closedShifts.ts';
 
 /* The record of a live session, as the presenter's browser stores it. It holds no participant's name. */
 
@@ -44,6 +45,7 @@ const recordSchema = v.object({
   submissions: submissionsSchema,
   /** The bets as they stood when each run started. */
   closedBets: closedBetsSchema,
+  closedShifts: v.optional(closedShiftsSchema),
   askedAgain: v.optional(v.array(v.string())),
   areActionsAllowed: v.boolean(),
   revealedQuestion: v.optional(v.string()),

@@ -111,9 +111,10 @@ export function Alert({ deal, played, tries, onChoose }: Props & { onChoose(opti
 
   return (
     <Layout
-      tone={hasFired ? 'alarm' : 'calm'}
-      title={hasFired ? getListing(deal).alert : 'No alert yet'}
+      tone={isOver ? 'alarm' : 'calm'}
+      title={isOver ? getListing(deal).alert : 'No alert yet'}
       subtitle={system}
+      isAnnounced
       guardClick={guardClick}
       counters={hasFired && <Figure counter={harm} index={index} />}
       picture={
@@ -175,13 +176,12 @@ export function Try({ deal, played, tries, onContinue }: Props & { onContinue():
     times.at(-1)!,
     MAX_TRY_MS,
   );
-  const hasStopped = option.stop !== undefined && times[index]! >= option.stop.atMicros;
   const isChange = optionId !== 'nothing';
   const { phrase } = getListing(deal).options.find(({ id }) => id === optionId)!;
   useScreenKeys({ next: isOver ? onContinue : skip, back: undefined });
   return (
     <Layout
-      {...(hasStopped ? describeStop(option) : { tone: 'alarm', title: getListing(deal).alert })}
+      {...describeAlert(deal, option, index)}
       subtitle={`You chose: ${phrase}.`}
       guardClick={guardClick}
       counters={
@@ -207,7 +207,10 @@ export function Try({ deal, played, tries, onContinue }: Props & { onContinue():
 }
 
 /** Only the option that works turns the banner green. */
-function describeStop({ verdict, stop, cost }: PlayedOption): Pick<LayoutProps, 'tone' | 'title'> {
+function describeAlert(deal: Deal, option: PlayedOption, index: number): Pick<LayoutProps, 'tone' | 'title'> {
+  const { alertStates, verdict, stop, cost } = option;
+  if (alertStates[index] === 'firing') return { tone: 'alarm', title: getListing(deal).alert };
+  if (alertStates[index] === 'quiet') return { tone: 'calm', title: 'It’s quiet for now' };
   if (verdict === 'fixes') return { tone: 'solved', title: 'It has stopped' };
   if (stop!.isNeedless) return { tone: 'calm', title: 'It would have stopped anyway' };
   return { tone: 'calm', title: cost ? 'It has stopped, but at a cost' : 'It has stopped, but late' };
@@ -262,13 +265,15 @@ type LayoutProps = {
   readonly tone: 'calm' | 'alarm' | 'solved';
   readonly title: string;
   readonly subtitle: string;
+  /** A try's title may change often, and its verdict is announced instead. */
+  readonly isAnnounced?: boolean;
   readonly counters: ReactNode;
   readonly picture: ReactNode;
   readonly children: ReactNode;
   guardClick(event: MouseEvent): void;
 };
 
-function Layout({ tone, title, subtitle, counters, picture, children, guardClick }: LayoutProps) {
+function Layout({ tone, title, subtitle, isAnnounced, counters, picture, children, guardClick }: LayoutProps) {
   const heading = useRef<HTMLHeadingElement>(null);
   // The button that led here is gone, and a screen reader should begin at the top.
   useLayoutEffect(() => heading.current!.focus({ preventScroll: true }), []);
@@ -276,7 +281,7 @@ function Layout({ tone, title, subtitle, counters, picture, children, guardClick
     <section className={styles.incident} onClickCapture={guardClick}>
       <div className={cx(styles.banner, styles[tone])} data-tone={tone}>
         <div>
-          <h2 ref={heading} tabIndex={-1} aria-live="assertive">
+          <h2 ref={heading} tabIndex={-1} aria-live={isAnnounced ? 'assertive' : undefined}>
             {title}
           </h2>
           <p>{keepNumbersAttached(subtitle)}</p>

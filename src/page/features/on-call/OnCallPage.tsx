@@ -1,13 +1,17 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import type { Problem } from '#engine/simulation/scenarios/types.ts';
 import { dealShift } from '#runs/on-call/shift.ts';
 import { type LinkedShift, readShiftLink, writeShiftLink } from '#runs/on-call/shiftLink.ts';
 import { readBookmark, saveBookmark } from '../../state/bookmarks.ts';
-import { readExperience, startShift, useShiftProgress } from '../../state/shifts.ts';
+import { openAfresh } from '../../state/navigation.ts';
+import { to } from '../../state/route.ts';
+import { readExperience, readFinishedShifts, startShift, useShiftProgress } from '../../state/shifts.ts';
 import { Button, LinkButton } from '../../ui/index.ts';
 import styles from './OnCall.module.css';
 import { drawSeed, RoomDialog } from './RoomDialog.tsx';
 import { Sheet } from './Sheet.tsx';
 import { RULES, Shift } from './Shift.tsx';
+import { toEntryState } from './useShiftEntry.ts';
 
 type Props = { readonly query: URLSearchParams; readonly siteMenu: ReactNode };
 
@@ -22,7 +26,7 @@ export default function OnCallPage({ query, siteMenu }: Props) {
   const keys = String(query);
   const linked = useMemo(() => readShiftLink(new URLSearchParams(keys)), [keys]);
   if (linked?.ok) return <BookmarkedShift key={keys} shift={linked.value} siteMenu={siteMenu} />;
-  return <Start problem={linked?.problem.sentence} siteMenu={siteMenu} />;
+  return <Start problem={linked?.problem} siteMenu={siteMenu} />;
 }
 
 function BookmarkedShift({ shift, siteMenu }: Pick<Props, 'siteMenu'> & { readonly shift: LinkedShift }) {
@@ -47,10 +51,11 @@ function BookmarkedShift({ shift, siteMenu }: Pick<Props, 'siteMenu'> & { readon
   );
 }
 
-function Start({ problem, siteMenu }: Pick<Props, 'siteMenu'> & { readonly problem: string | undefined }) {
+function Start({ problem, siteMenu }: Pick<Props, 'siteMenu'> & { readonly problem: Problem | undefined }) {
   const [isForRoom, setForRoom] = useState(false);
   const bookmark = readBookmark('shift');
   const unfinishedHref = !bookmark?.isFinished && bookmark?.href?.startsWith('#/on-call?') ? bookmark.href : undefined;
+  const last = readFinishedShifts().at(-1);
   return (
     <div className={styles.page}>
       <div className={styles.game} data-on-call="start">
@@ -74,12 +79,22 @@ function Start({ problem, siteMenu }: Pick<Props, 'siteMenu'> & { readonly probl
               <Button kind="plain" aria-haspopup="dialog" onClick={() => setForRoom(true)}>
                 Play with a room
               </Button>
+              {last && (
+                <Button
+                  kind="plain"
+                  onClick={() =>
+                    openAfresh(`${to.onCall}?shift=${last.shift}`, toEntryState(last.shift, { result: last.play }))
+                  }
+                >
+                  See your last score
+                </Button>
+              )}
             </>
           }
         >
           {problem && (
             <p className={styles.problem} role="alert">
-              {`We can’t open this link’s shift, because its key ${problem}. The link may have been cut short, or come from a newer Lockstep. Ask for it again, or start a new shift.`}
+              {`We can’t open this link’s shift, because ${problem.where === 'link' ? '' : 'its key '}${problem.sentence}. The link may have been cut short, or come from a newer Lockstep. Ask for it again, or start a new shift.`}
             </p>
           )}
           <p>{RULES}</p>

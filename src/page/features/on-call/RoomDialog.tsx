@@ -3,7 +3,7 @@ import { dealShift } from '#runs/on-call/shift.ts';
 import { writeShiftLink } from '#runs/on-call/shiftLink.ts';
 import { WORLD_IDS, type WorldId } from '#worlds/registry/ids.ts';
 import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
-import { getLiveUrl } from '../../state/absoluteUrl.ts';
+import { getLiveUrl, LOCAL_LINK_WARNING } from '../../state/absoluteUrl.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import { isLocalUrl } from '../../state/publishedUrl.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
@@ -52,7 +52,7 @@ export function RoomDialog({ onClose }: { onClose(): void }) {
         ))}
       </fieldset>
       {url ? <pre className={styles.challenge}>{url}</pre> : <p role="status">Choose at least one system.</p>}
-      {url && isLocalUrl(url) && <p>Other devices can’t open this address, so use a hosted copy of Lockstep.</p>}
+      {url && isLocalUrl(url) && <p>{LOCAL_LINK_WARNING}</p>}
     </Dialog>
   );
 }

@@ -6,12 +6,14 @@ type Props = {
   readonly title: ReactNode;
   /** What a clicker's *Next* does. */
   readonly onNext?: (() => void) | undefined;
+  /** Stays in view above the buttons, which then stand at the window's foot, so that it can't move them. */
+  readonly notice?: ReactNode;
   readonly buttons: ReactNode;
   readonly children: ReactNode;
 };
 
 /** A screen without a picture. Its heading takes the focus, because the button that led here is gone. */
-export function Sheet({ title, onNext, buttons, children }: Props) {
+export function Sheet({ title, onNext, notice, buttons, children }: Props) {
   const heading = useRef<HTMLHeadingElement>(null);
   useLayoutEffect(() => heading.current!.focus({ preventScroll: true }), []);
   useScreenKeys({ next: onNext, back: undefined });
@@ -21,7 +23,10 @@ export function Sheet({ title, onNext, buttons, children }: Props) {
         {title}
       </h2>
       {children}
-      <div className={styles.buttons}>{buttons}</div>
+      <div className={styles.buttons}>
+        {notice}
+        {buttons}
+      </div>
     </section>
   );
 }

@@ -1,8 +1,8 @@
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useMemo } from 'react';
 import { formatCounted } from '#common/format/format.ts';
-import { getScore, MAX_POINTS, type Tries } from '#runs/on-call/shift.ts';
+import { getScore, MAX_POINTS, MIN_POINTS, PENALTIES, type Tries } from '#runs/on-call/shift.ts';
 import type { LinkedShift } from '#runs/on-call/shiftLink.ts';
-import { chooseOption, continueShift, startShift, subscribeToShifts, useShiftProgress } from '../../state/shifts.ts';
+import { chooseOption, continueShift, findOwnChallenge, startShift, subscribeToShifts } from '../../state/shifts.ts';
 import { Button, type HelpSection, useHelpSection } from '../../ui/index.ts';
 import { useDoubleTapGuard } from '../screens/useDoubleTapGuard.ts';
 import { Debrief } from './Debrief.tsx';
@@ -12,6 +12,7 @@ import styles from './OnCall.module.css';
 import { Result } from './Result.tsx';
 import { Sheet } from './Sheet.tsx';
 import { dropIncidents, loadIncident } from './useIncident.ts';
+import { useShiftEntry } from './useShiftEntry.ts';
 import { WithIncident } from './WithIncident.tsx';
 
 const HELP: HelpSection = {
@@ -23,10 +24,11 @@ const HELP: HelpSection = {
   ],
 };
 
-export const RULES =
-  'Each time, read the picture, and choose the change that stops the damage. An incident is worth 100 points. A change that fails costs 40, and one that only helps costs 20. There’s no clock.';
+export const RULES = `Each time, read the picture, and choose the change that stops the damage. An incident is worth ${MAX_POINTS} points. A change that fails costs ${PENALTIES.fails}, and one that only helps costs ${PENALTIES.helps}, but you always keep at least ${MIN_POINTS}. There’s no clock.`;
 
 type Props = LinkedShift & {
+  /** The workshop that it's played for. Each workshop starts afresh. */
+  readonly room?: string | undefined;
   /** At the start of the header. */
   readonly menu?: ReactNode;
   /** On the result, beside *Challenge a colleague*. */
@@ -34,9 +36,14 @@ type Props = LinkedShift & {
 };
 
 /** One shift, from its opening to its result. Memoise `deals`. */
-export function Shift({ deals, rival, isRivalsRepeat, menu, resultButtons }: Props) {
-  const progress = useShiftProgress(deals);
-  const [reviewedIndex, setReviewedIndex] = useState<number>();
+export function Shift({ deals, rival: linkedRival, isRivalsRepeat, rivalsPlayId, room, menu, resultButtons }: Props) {
+  const ownChallenge = useMemo(
+    () => findOwnChallenge({ deals, rival: linkedRival, rivalsPlayId }),
+    [deals, linkedRival, rivalsPlayId],
+  );
+  const rival = ownChallenge ? undefined : linkedRival;
+  const entry = useShiftEntry(deals, room, ownChallenge);
+  const { progress, reviewedIndex, hasOpenReplay } = entry;
   const guardClick = useDoubleTapGuard(subscribeToShifts);
   const tries: Tries = progress?.tries ?? [];
   // A try's points show with its verdict, and not before.
@@ -47,13 +54,17 @@ export function Shift({ deals, rival, isRivalsRepeat, menu, resultButtons }: Pro
   useEffect(() => void (upcoming && loadIncident(upcoming)), [upcoming]);
 
   function getScreen(): ReactNode {
-    const start = () => startShift(deals);
+    const start = () => startShift(deals, room);
+    function playAgain(): void {
+      if (!hasOpenReplay) start();
+      entry.openLatest();
+    }
     if (progress === undefined) return <Opening {...{ deals, rival }} onStart={start} />;
     const { screen } = progress;
     if (screen === 'result' && reviewedIndex === undefined) {
       const again = (
-        <Button kind="plain" onClick={start}>
-          Play these again
+        <Button kind="plain" onClick={playAgain}>
+          {hasOpenReplay ? 'Continue your replay' : 'Play these again'}
         </Button>
       );
       const buttons = (
@@ -62,11 +73,14 @@ export function Shift({ deals, rival, isRivalsRepeat, menu, resultButtons }: Pro
           {again}
         </>
       );
-      return <Result {...{ deals, rival, isRivalsRepeat, progress, buttons }} onReview={setReviewedIndex} />;
+      const isOwnChallenge = ownChallenge !== undefined && ownChallenge.playId === progress.playId;
+      return (
+        <Result {...{ deals, rival, isRivalsRepeat, isOwnChallenge, progress, buttons }} onReview={entry.review} />
+      );
     }
     const index = screen === 'result' ? reviewedIndex! : tries.length - 1;
     const [deal, own] = [deals[index]!, tries[index]!];
-    const goOn = screen === 'result' ? () => setReviewedIndex(undefined) : () => continueShift(deals);
+    const goOn = screen === 'result' ? entry.endReview : () => continueShift(deals);
     const nextLabel = screen === 'result' ? 'Back to your score' : upcoming ? 'Next incident' : 'See your score';
     return (
       <WithIncident key={index} deal={deal}>
@@ -107,6 +121,7 @@ export function Shift({ deals, rival, isRivalsRepeat, menu, resultButtons }: Pro
 }
 
 function Opening({ deals, rival, onStart }: LinkedShift & { onStart(): void }) {
+  const [rivalScore, maxScore] = [getScore(deals, rival ?? []), MAX_POINTS * deals.length];
   return (
     <Sheet
       title="You’re on call."
@@ -120,7 +135,7 @@ function Opening({ deals, rival, onStart }: LinkedShift & { onStart(): void }) {
       {rival && (
         <p
           className={styles.outcome}
-        >{`A colleague scored ${getScore(deals, rival)} of ${MAX_POINTS * deals.length} on this shift. Can you beat that?`}</p>
+        >{`A colleague scored ${rivalScore} of ${maxScore} on this shift. Can you ${rivalScore < maxScore ? 'beat' : 'match'} that?`}</p>
       )}
       <p>{`This shift has ${formatCounted(deals.length, 'incident')}. ${RULES}`}</p>
     </Sheet>

@@ -128,8 +128,8 @@ export function renderSessionSummary(
       'On call',
       shifts.flatMap(({ scores, incidents }) => [
         `<p>${scores.length} finished${scores.length > 0 ? `, with ${scores.join(', ')} points` : ''}.</p>`,
-        ...incidents.flatMap(({ title: name, playerCount, options, isHardest }) => [
-          `<p>${escapeHtml(name)}${isHardest ? ' (the hardest)' : ''}. ${playerCount} played, and tried this first:</p>`,
+        ...incidents.flatMap(({ title: name, playerCount, options, isHardest, isTiedForHardest }) => [
+          `<p>${escapeHtml(name)}${isHardest ? ' (the hardest)' : isTiedForHardest ? ' (tied for hardest)' : ''}. ${playerCount} played, and tried this first:</p>`,
           list(
             options.map(
               ({ phrase, verdict, percent }) =>

@@ -1,5 +1,13 @@
 import type { Submission } from '#runs/live-protocol/messages.ts';
-import { areValidTries, type Deal, getListing, getScore, isSolved, listOptions } from '#runs/on-call/shift.ts';
+import {
+  areValidTries,
+  type Deal,
+  getListing,
+  getScore,
+  isShiftSolved,
+  isSolved,
+  listOptions,
+} from '#runs/on-call/shift.ts';
 import { formatShift } from '#runs/on-call/shiftLink.ts';
 
 export type ShiftResults = ReturnType<typeof getShiftResults>;
@@ -23,14 +31,18 @@ export function getShiftResults(deals: readonly Deal[], submissions: readonly Su
     };
   });
   const lowestShare = Math.min(...incidents.map(({ rightShare }) => rightShare));
+  const lowestCount = incidents.filter(({ rightShare }) => rightShare === lowestShare).length;
+  const playedCount = incidents.filter(({ playerCount }) => playerCount > 0).length;
   return {
     scores: plays
-      .filter((tries) => deals.every((deal, index) => isSolved(deal, tries[index])))
+      .filter((tries) => isShiftSolved(deals, tries))
       .map((tries) => getScore(deals, tries))
       .sort((a, b) => b - a),
     incidents: incidents.map(({ rightShare, ...incident }) => ({
       ...incident,
-      isHardest: rightShare === lowestShare && lowestShare < 1,
+      isHardest: rightShare === lowestShare && lowestShare < 1 && lowestCount === 1,
+      // If all are tied, none stands out.
+      isTiedForHardest: rightShare === lowestShare && lowestCount > 1 && lowestCount < playedCount,
     })),
   };
 }

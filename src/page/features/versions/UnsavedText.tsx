@@ -12,10 +12,13 @@ type Props = {
 };
 
 /** Shows only while the browser refuses to store the text. */
-export function UnsavedText({ textKey, children, onDownload }: Props) {
+export function UnsavedText({ textKey, ...notice }: Props) {
   const isUnsaved = useStored(() => isTextUnsaved(textKey));
   useEffect(() => retrySavingText(textKey), [textKey]);
-  if (!isUnsaved) return null;
+  return isUnsaved && <UnsavedNotice {...notice} />;
+}
+
+export function UnsavedNotice({ children, onDownload }: Omit<Props, 'textKey'>) {
   return (
     <p role="alert" className={styles.unsaved}>
       {`This browser’s storage is full or blocked, so only this tab has ${children}.`}

@@ -35,7 +35,7 @@ const leaderless = {
   start: { ...safeguards, leaseDurationMs: 2_000, renewDeadlineMs: 1_300, releasesOnStop: false, linkMs: 250 },
   briefing:
     'The leader holds a 2 s lease, and steps down if it can’t renew in time. A round trip normally takes 0.5 s.',
-  alert: { text: 'Nobody is leading', outcomeId: 'leaderlessMs', threshold: 1_500 },
+  alert: { text: 'Nobody is leading', outcomeId: 'leaderlessMs', threshold: 1_500, whileZero: 'leadersNow' },
 } as const;
 
 const waiting = {
@@ -43,7 +43,7 @@ const waiting = {
   start: { ...safeguards, leaseDurationMs: 8_000, renewDeadlineMs: 6_000, prepareMs: 200 },
   briefing:
     'Only the leader assigns jobs to the workers. It holds an 8 s lease, and a round trip normally takes 0.2 s.',
-  alert: { text: 'Jobs are piling up', outcomeId: 'openJobs', threshold: 13 },
+  alert: { text: 'Too many jobs are waiting', outcomeId: 'openJobs', threshold: 13 },
 } as const;
 
 export const deck: Deck<LeaderElection, keyof typeof remedies> = {
@@ -124,8 +124,8 @@ export const deck: Deck<LeaderElection, keyof typeof remedies> = {
         { at: 22, press: 'kill-leader' },
         { at: 32, press: 'kill-leader' },
       ],
-      alert: { ...waiting.alert, outcomeId: 'leaderlessMs', threshold: 14_000 },
-      trySeconds: 36,
+      alert: { ...waiting.alert, delay: 7.5 },
+      explainedOutcomeId: 'leaderlessMs',
       options: {
         workers: [
           'fails',
@@ -152,7 +152,7 @@ export const deck: Deck<LeaderElection, keyof typeof remedies> = {
       briefing: 'The coordinator that holds the 3 s lease assigns jobs, and writes each assignment to storage.',
       fault: [{ at: 0, press: 'pause-leader' }],
       repeatAfter: 11,
-      alert: { text: 'Two coordinators are writing', outcomeId: 'staleWritesAccepted', threshold: 1 },
+      alert: { text: 'Two coordinators both wrote', outcomeId: 'staleWritesAccepted', threshold: 1 },
       trySeconds: 36,
       options: {
         stop: [

@@ -121,7 +121,7 @@ export const deck: Deck<SharedState, keyof typeof remedies> = {
       options: {
         outbox: [
           'fixes',
-          'Each job was now committed with its upload and only sent afterwards, so it could no longer arrive first.',
+          'Each job was now sent only after its upload’s commit. This replica had caught up by then, but a slower one might not.',
         ],
         primary: [
           'fails',

@@ -30,7 +30,7 @@ const lag = {
   setup: 'sandbox-stream',
   briefing: 'Consumers process a stream of photos, which is partitioned by customer. The photos’ order doesn’t matter.',
   start: { commit: 'after', processingMs: 200, consumers: 3, arrivalRatePerSecond: 4 },
-  alert: { text: 'Consumer lag is growing', outcomeId: 'lag', threshold: 15 },
+  alert: { text: 'Consumer lag is high', outcomeId: 'lag', threshold: 15 },
   trySeconds: 60,
   seeds: [1, 2, 3],
 } as const;

@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
+import { applyShiftReveal, listCountedSubmissions } from '#page/features/live/closedShifts.ts';
 import { getShiftResults } from '#page/features/room/shiftResults.ts';
+import type { Submissions } from '#runs/live-protocol/messages.ts';
 import { applyChange, EMPTY_SUBMISSION } from '#runs/live-protocol/submissions.ts';
 import type { Tries } from '#runs/on-call/shift.ts';
+import { formatShift } from '#runs/on-call/shiftLink.ts';
 
 const DEALS = ['stream-1', 'stream-4'].map((incidentId) => ({ incidentId, seed: 1 }));
 
@@ -46,3 +49,29 @@ test.each([[[]], [[submit([['aside']])]], [[submit(PERFECT)]]])(
     expect(getShiftResults(DEALS, all).incidents.map(({ isHardest }) => isHardest)).toEqual([false, false]);
   },
 );
+
+test('tied incidents aren’t the hardest, and none stands out if all are tied', () => {
+  const deals = [...DEALS, { incidentId: 'stream-2', seed: 1 }];
+  function rank(tries: Tries) {
+    const submission = { ...EMPTY_SUBMISSION, shifts: { [formatShift(deals)]: tries } };
+    const { incidents } = getShiftResults(deals, [submission]);
+    return incidents.map(({ isHardest, isTiedForHardest }) => (isHardest ? 'hardest' : isTiedForHardest && 'tied'));
+  }
+  expect(rank([['spread', 'aside'], ['fewer', 'session'], ['spread']])).toEqual(['tied', 'tied', false]);
+  expect(rank([['spread', 'aside'], ['fewer', 'session'], ['aside']])).toEqual([false, false, false]);
+});
+
+test('results close at the reveal, and stay closed unless nobody had played', () => {
+  const shift = formatShift(DEALS);
+  const late = { early: submit([['aside']], PERFECT), late: submit(PERFECT) };
+  function countAfterHiding(atReveal: Submissions) {
+    const closedShifts = applyShiftReveal({ submissions: atReveal }, shift, true);
+    const hidden = applyShiftReveal({ submissions: late, closedShifts }, shift, false);
+    return getShiftResults(DEALS, listCountedSubmissions({ submissions: late, closedShifts: hidden }));
+  }
+  expect(countAfterHiding({ early: submit([['aside']]) })).toMatchObject({
+    scores: [],
+    incidents: [{ playerCount: 1 }, { playerCount: 0 }],
+  });
+  expect(countAfterHiding({ early: submit([[]]) }).scores).toEqual([200, 200]);
+});

@@ -1,10 +1,11 @@
-import { useEffect, useEffectEvent } from 'react';
+import { useEffect, useEffectEvent, useState } from 'react';
 import type { ReadStep } from '#engine/curriculum/step.ts';
 import { type Deal, MAX_POINTS } from '#runs/on-call/shift.ts';
 import { formatShift, writeShiftLink } from '#runs/on-call/shiftLink.ts';
 import { getLiveUrl } from '../../../state/absoluteUrl.ts';
 import { setPastStepText, updateStepState, useStepState } from '../../../state/lessonPosition.ts';
 import { useFollowing, useParticipant } from '../../../state/liveSession.ts';
+import { getProjectorEntry } from '../../../state/projectorEntry.ts';
 import { useShiftProgress } from '../../../state/shifts.ts';
 import { Button, CloseIcon, IconButton } from '../../../ui/index.ts';
 import { QrCode } from '../../../ui/QrCode.tsx';
@@ -29,12 +30,16 @@ export default function ShiftStep({ step, deals, scenario, moves, onPhase }: Shi
   const participant = useParticipant();
   const { isFollowing } = useFollowing();
   const isProjected = useIsProjected();
-  const progress = useShiftProgress(deals);
+  const [projectorEntry] = useState(() => (isProjected ? getProjectorEntry() : undefined));
+  const room = participant?.workshop ?? projectorEntry;
+  const progress = useShiftProgress(deals, room);
   const { isShiftOpen = false, wasFollowing, isPastText } = useStepState() ?? {};
   const results = tallies && getShiftResults(deals, tallies.submissions);
   const isRevealed = results !== undefined && isPastText === true;
   const reportPhase = useEffectEvent(onPhase);
   useEffect(() => reportPhase(isRevealed ? 'verdict' : 'read'), [isRevealed]);
+  const recordReveal = tallies?.recordShiftReveal;
+  useEffect(() => recordReveal?.(formatShift(deals), isRevealed), [recordReveal, deals, isRevealed]);
   useEffect(() => {
     if (progress) participant?.reportShift(formatShift(deals), progress.tries);
   }, [participant, deals, progress]);
@@ -81,7 +86,7 @@ export default function ShiftStep({ step, deals, scenario, moves, onPhase }: Shi
       {isProjected && !results && (
         <QrCode text={getLiveUrl(writeShiftLink({ deals }), undefined)} label="A QR code of the shift’s link" />
       )}
-      {participant && progress?.isRepeat && <p>Only your first play of this shift counts for the room.</p>}
+      {participant && <p>Only your first play counts for the room, and only until the screen shows the answers.</p>}
       {(isProjected || isFinished) && (
         <PanelLink onPress={open} isAlwaysShown={!results}>
           {isProjected ? 'Play on the screen' : 'See your score'}
@@ -97,6 +102,7 @@ export default function ShiftStep({ step, deals, scenario, moves, onPhase }: Shi
         >
           <Shift
             deals={deals}
+            room={room}
             menu={<IconButton label="Back to the workshop" icon={<CloseIcon />} onClick={close} />}
             resultButtons={
               <Button size="large" onClick={close}>
@@ -114,11 +120,12 @@ function FirstTries({ scores, incidents }: ShiftResults) {
   return (
     <>
       <div className={styles.incidents}>
-        {incidents.map(({ title, playerCount, options, isHardest }) => (
-          <section key={title} aria-label={title} data-hardest={isHardest || undefined}>
+        {incidents.map(({ title, playerCount, options, isHardest, isTiedForHardest }) => (
+          <section key={title} aria-label={title} data-hardest={isHardest || isTiedForHardest || undefined}>
             <h3>{title}</h3>
             <p>
               {`${playerCount} played`} {isHardest && <strong>· The hardest</strong>}
+              {isTiedForHardest && <strong>· Tied for hardest</strong>}
             </p>
             {options.map(({ id, phrase, verdict, percent }) => (
               <p key={id} data-verdict={verdict} style={{ backgroundSize: `${percent}% 0.25em` }}>

@@ -1,0 +1,38 @@
+import type { Incident } from '#engine/curriculum/incident.ts';
+import type { Outcome } from '#worlds/common/picture/outcome.ts';
+import { isLevel, isTrouble } from '../stories/harms.ts';
+import { TICKS_PER_SECOND } from './incidentRun.ts';
+import { markHarm, readSeries, type Try } from './tries.ts';
+
+/** `quiet`: the alert's text isn't true at this moment, but the harm may return. */
+export type AlertState = 'firing' | 'quiet' | 'stopped';
+
+/** A harm must stay away for this long before a player can see that it has stopped. */
+const SETTLE_TICKS = 2 * TICKS_PER_SECOND;
+
+/** A change has shown its effect once the run without it has had more harm. */
+function findShownStopIndex(outcome: Outcome, { stopIndex, series }: Try, unattended: Try): number | undefined {
+  if (stopIndex === undefined) return undefined;
+  const avoidedIndex = markHarm(outcome, unattended.series).indexOf(true, stopIndex);
+  return Math.min(series.length - 1, Math.max(stopIndex + SETTLE_TICKS, avoidedIndex));
+}
+
+/** What the banner may say at each of a try's samples. An alert about a count stays true between its cases. */
+export function listAlertStates(
+  { alert }: Incident,
+  outcome: Outcome,
+  played: Try,
+  unattended: Try,
+): readonly AlertState[] {
+  const { run, series } = played;
+  const witness = run.playground.outcomes.find(({ id }) => id === alert.whileZero);
+  const witnessFigures = witness && readSeries(run, witness);
+  const stopIndex = findShownStopIndex(outcome, played, unattended) ?? series.length;
+  const isHigh = (figure: number) => isTrouble(outcome, figure) || figure >= alert.threshold;
+  function isTrue(index: number): boolean {
+    if (witnessFigures) return witnessFigures[index] === 0;
+    // A level that hovers at its limit would make the banner flicker.
+    return !isLevel(outcome) || series.slice(Math.max(0, index - TICKS_PER_SECOND), index + 1).some(isHigh);
+  }
+  return series.map((_, index) => (index >= stopIndex ? 'stopped' : isTrue(index) ? 'firing' : 'quiet'));
+}

@@ -1,5 +1,6 @@
 import type { Readable } from 'node:stream';
 import { INCOMPLETE_REPLAY, isIncompleteReplay } from '#engine/simulation/log-evidence/incompleteReplay.ts';
+import { withoutWithheldText } from '#engine/simulation/scenarios/authorsText.ts';
 import type { Catalogue } from '#engine/simulation/scenarios/catalogue.ts';
 import { findWorld } from '#engine/simulation/scenarios/catalogue.ts';
 import { DAY_MS } from '#engine/simulation/scenarios/commands.ts';
@@ -158,7 +159,8 @@ function applyOverrides(scenario: Scenario, { args, catalogue }: CommandContext)
   if (held.value.length > 0) next = withoutScriptedChanges(next, held.value);
   if (next === scenario) return accept(scenario);
   const preset = catalogue.presets.find((one) => one.preset === scenario.preset);
-  return recheckScenario(withStaleTextsMarked(next, { opened: scenario, preset, world: world.value }), catalogue);
+  const marked = withStaleTextsMarked(next, { opened: scenario, preset, world: world.value });
+  return recheckScenario(withoutWithheldText(marked, preset), catalogue);
 }
 
 /** The world that the WORLD operand names, or all worlds without it. */

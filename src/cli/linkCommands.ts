@@ -1,3 +1,4 @@
+import { withoutWithheldText } from '#engine/simulation/scenarios/authorsText.ts';
 import { getBasePreset } from '#engine/simulation/scenarios/catalogue.ts';
 import { linkClass, writeLink } from '#engine/simulation/scenarios/link.ts';
 import { exportScenario } from '#engine/simulation/scenarios/scenario.ts';
@@ -17,7 +18,11 @@ export const linkCommand: CliCommand = async (context) => {
   if (!base.ok) return base;
   const loaded = await loadScenarioToShare(context);
   if (!loaded.ok) return loaded;
-  const fragment = (context.args.flags.has('--story') ? linkToStory : linkToRun)(loaded.value, context);
+  const scenario = withoutWithheldText(loaded.value.scenario, getBasePreset(context.catalogue, loaded.value.scenario));
+  const fragment = (context.args.flags.has('--story') ? linkToStory : linkToRun)(
+    { ...loaded.value, scenario },
+    context,
+  );
   if (!fragment.ok) return fragment;
   const url = base.value + fragment.value;
   await write(context.stdout, `${url}\n`);

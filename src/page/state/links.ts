@@ -1,12 +1,15 @@
 import type { Plan } from '#engine/curriculum/plan.ts';
+import { withoutWithheldText } from '#engine/simulation/scenarios/authorsText.ts';
 import { MAX_BLOB_BYTES } from '#engine/simulation/scenarios/blob.ts';
 import { type LinkView, MAX_LINK_LENGTH } from '#engine/simulation/scenarios/linkFormat.ts';
 import { createLinkWriter, type LinkWriter } from '#engine/simulation/scenarios/linkPacking.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
-import { getCatalogue } from './catalogues.ts';
+import { getCatalogue, getLoadedPreset } from './catalogues.ts';
 import { longRuns } from './longRuns.ts';
-import { openLink } from './openLink.ts';
+import { type OpenLinkResult, openLink } from './openLink.ts';
 import { to } from './route.ts';
+import { isString } from './storage.ts';
+import { readTabValue, writeTabValue } from './tabStorage.ts';
 
 /** The URL, the draft and *Share* link to the same scenario, each with another view. */
 const writers = new WeakMap<Scenario, LinkWriter>();
@@ -46,9 +49,42 @@ export function isTooLongForLink(scenario: Scenario): boolean {
   return isTooLong;
 }
 
+const publicRuns = new WeakMap<Scenario, Scenario>();
+
+/** A run as others may get it: without the words that a change has withheld. */
+export function toPublicRun(scenario: Scenario): Scenario {
+  const run = publicRuns.get(scenario) ?? withoutWithheldText(scenario, getLoadedPreset(scenario.preset));
+  publicRuns.set(scenario, run);
+  return run;
+}
+
+/** A link for others. */
+export const createPublicLink = (scenario: Scenario, view: LinkView = {}): string | undefined =>
+  createLink(toPublicRun(scenario), view);
+
+const getWholeRunKey = (publicRun: Scenario): string => `lockstep.withheld.${createLink(publicRun)}`;
+
+/** People copy the address bar, so a story's withheld words stay in this tab's storage instead, if that takes them. */
+export function createTabLink(scenario: Scenario, view: LinkView = {}): string | undefined {
+  if (scenario.story === undefined) return createLink(scenario, view);
+  const run = toPublicRun(scenario);
+  // Words that have since been deleted must not return.
+  const isKept = writeTabValue(getWholeRunKey(run), run === scenario ? undefined : createLink(scenario));
+  return createLink(isKept ? run : scenario, view);
+}
+
+/** Opens a link with the words that `createTabLink` has kept for it. */
+export function openTabLink(text: string): OpenLinkResult {
+  const opened = openLink(text);
+  if (!opened.ok || opened.value.scenario.story === undefined) return opened;
+  const wholeLink = readTabValue(getWholeRunKey(opened.value.scenario), isString);
+  const whole = wholeLink === undefined ? undefined : openLink(wholeLink);
+  return whole?.ok ? { ...opened, value: { ...opened.value, scenario: whole.value.scenario } } : opened;
+}
+
 /** An address that opens the run in this tab, even if the run is too long for a link. */
 export const createAddress = (scenario: Scenario, view: LinkView = {}): string | undefined =>
-  isTooLongForLink(scenario) ? longRuns.keep(scenario, view) : createLink(scenario, view);
+  isTooLongForLink(scenario) ? longRuns.keep(scenario, view) : createTabLink(scenario, view);
 
 /** Rewrites a playground link as a lesson URL, so that the lesson stays open with the run. */
 export function toLessonLink(

@@ -57,12 +57,17 @@ function findSetupLink(
   return { preset, href: `#/play?${query}` };
 }
 
+/** For the history entry that *Tell your incident* leads to, and for the set-ups that the user chooses from there. */
+export const NEW_STORY_STATE = { isNewStory: true };
+
+export const isNewStory = (): boolean => history.state?.isNewStory === true;
+
 /** Goes to one of the site's routes. A set-up opens as the user left it, or stays if it is already open. */
 export function navigate(href: string, scope?: ResumeScope): void {
   const setup = findSetupLink(href, scope);
   if (setup === undefined) return location.assign(href);
   if (setup.preset === getOpenSetup?.()) return;
-  history.pushState({ opensTab: true, ...getNextDetourState() }, '', setup.href);
+  history.pushState({ opensTab: true, ...getNextDetourState(), ...(isNewStory() && NEW_STORY_STATE) }, '', setup.href);
   window.dispatchEvent(new PopStateEvent('popstate', { state: history.state }));
 }
 

@@ -19,7 +19,7 @@ import {
   updateHistoryEntry,
 } from './historyEntries.ts';
 import type { OpenLesson } from './lessonQuery.ts';
-import { createLink, isTooLongForLink, toLessonLink } from './links.ts';
+import { createLink, createTabLink, isTooLongForLink, toLessonLink } from './links.ts';
 import { paintActionsFirst } from './paintFirst.ts';
 import { trackPlaygroundTabs } from './playgroundTabs.ts';
 import { getCardKeys } from './sidePanel/cardKeys.ts';
@@ -102,7 +102,7 @@ export function startUrlSync(session: Session, getContext: () => UrlContext): ()
     const linkView = { ...displayOptions, ...getViewKeys(state), ...cardKeys };
     if (scenario === lastWritten) {
       isViewStale ||= isCurrentEntry(entry) && isDareMissing(state);
-      const link = isViewStale ? createLink(scenario, linkView) : undefined;
+      const link = isViewStale ? createTabLink(scenario, linkView) : undefined;
       if (link !== undefined) isViewStale = false;
       // A run that is too long for a link keeps the URL that it came with.
       const fits = link !== undefined && !isTooLongForLink(scenario);
@@ -112,7 +112,7 @@ export function startUrlSync(session: Session, getContext: () => UrlContext): ()
     lastWritten = scenario;
     // No link could reopen a longer run, which may come from a log.
     if (!isTooLongForLink(scenario)) saveUndoHistory(session);
-    const link = createLink(scenario, linkView);
+    const link = createTabLink(scenario, linkView);
     if (link === undefined) return;
     const wasTooLong = isTooLong;
     isTooLong = isTooLongForLink(scenario);

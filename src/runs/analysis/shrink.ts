@@ -1,4 +1,5 @@
 import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import { UNTITLED } from '#engine/simulation/scenarios/authorsText.ts';
 import { getCommands } from '#engine/simulation/scenarios/commands.ts';
 import { sortedJson } from '#engine/simulation/scenarios/json.ts';
 import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
@@ -111,6 +112,7 @@ function stripTeachingContent({
   script,
   start,
   title,
+  story,
   speed,
   headline,
 }: Scenario): Scenario {
@@ -121,7 +123,8 @@ function stripTeachingContent({
     untilMs,
     parameters,
     script,
-    title,
+    // A story's headline is about its own run.
+    title: story ? UNTITLED : title,
     speed,
     ...(start !== undefined && { start }),
     ...(headline !== undefined && { headline }),

@@ -12,6 +12,8 @@ import {
   goTo,
   LAPTOP,
   PHONE,
+  pickTool,
+  pressProcess,
   reloadWhenIdle,
   scrubTo,
   speedUpPlayback,
@@ -19,6 +21,7 @@ import {
   waitForIdle,
   waitForPlayer,
 } from '../../support/journey.ts';
+import { runCli } from '../../support/runCli.ts';
 
 const STORY = '#/story?s=sandbox-retries&r=3&do=set:failureProbability=0.8@7000&t=20000';
 const HEADLINE = 'INC-412: <b>payments</b> failed {12} *twice*';
@@ -330,4 +333,40 @@ test('“Tell your incident” leads through a playground to a story about the a
   const { page: reader } = await open(await getAddress(page), PHONE);
   await reader.getByRole('heading', { name: /timeout|timed out|gave up/ }).waitFor();
   await reader.getByText(why, { exact: true }).waitFor();
+});
+
+test('“Write your story” stays when its author chooses another setup or system', async ({ open }) => {
+  const { page } = await open('#/', LAPTOP);
+  const write = page.getByRole('link', { name: /^Write your story/ });
+  await button(page, 'Tell your incident').click();
+  await page.getByRole('link', { name: /^Uneven workers/ }).click();
+  await waitForPlayer(page);
+  await page.getByRole('radiogroup', { name: 'Setup' }).getByText('Overload').click();
+  await expect.poll(() => getAddress(page)).toContain('s=sandbox-overload');
+  await write.waitFor();
+  await page.locator('a[href*="s=sandbox-leader"]').first().click();
+  await button(page, 'Kill the leader').click();
+  await reloadWhenIdle(page);
+  await write.click();
+  await field(page, 'Headline').waitFor();
+});
+
+test('a changed run’s address has none of the withheld words, but its tab keeps them', async ({ open }) => {
+  const { page: author } = await open(STORY, LAPTOP);
+  await edit(author);
+  await field(author, 'Headline').fill(HEADLINE);
+  // This browser has no saved story to take the words from.
+  const { page } = await open((await getAddress(author)).replace('#/story', '#/play'), LAPTOP);
+  await waitForPlayer(page);
+  await scrubTo(page, 10_000);
+  await pickTool(page, 'Kill');
+  await pressProcess(page, 'worker-1');
+  const address = await getAddress(page);
+  expect((await runCli(['open', address])).stdout).toMatch(/"stale": true/);
+  expect((await runCli(['open', address])).stdout).not.toContain('INC-412');
+  await page.reload();
+  await waitForPlayer(page);
+  await button(page, 'Share').click();
+  await button(page, 'Review the story').click();
+  await expect.poll(() => field(page, 'Headline').inputValue()).toBe(HEADLINE);
 });

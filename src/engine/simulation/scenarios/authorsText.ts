@@ -1,4 +1,4 @@
-import type { Explanation, Scenario } from './types.ts';
+import type { Explanation, Scenario, Stop } from './types.ts';
 
 /** The title of a run that has neither a preset nor its author's headline. */
 export const UNTITLED = 'Untitled story';
@@ -29,4 +29,47 @@ export function withoutStory(scenario: Scenario, preset: Scenario | undefined): 
   if (scenario.story === undefined) return scenario;
   const { stops: _s, story: _t, question: _q, answers: _a, by: _b, ...run } = scenario;
   return { ...run, title: preset?.title ?? UNTITLED };
+}
+
+export type StoryText = Partial<Pick<Scenario, 'stops' | 'story' | 'question' | 'answers'>>;
+
+/** The editor saves a bet while it's being written. */
+export function hasUnfinishedBet({ story, question, answers = [] }: StoryText): boolean {
+  const isBegun = question !== undefined || answers.length > 0;
+  const isFinished = question !== undefined && answers.length >= 2 && answers.some(({ right }) => right);
+  return story !== undefined && isBegun && !isFinished;
+}
+
+/** Keeps a withheld step's place, so that the draft's steps stand in for it. */
+const toPlaceholder = ({ when }: Stop): Stop => ({ when, why: '…', stale: true, drafted: true });
+
+/** The fields that take the words that readers don't get out of a run. Its author's name goes with the last of them. */
+export function getRedactions(
+  { stops = [], story, question, answers = [] }: StoryText,
+  preset: Scenario | undefined,
+  isBetUnfinished = false,
+): Partial<Scenario> {
+  const isWithheld = ({ stale, drafted }: Stop) => stale && !drafted;
+  const isBetWithheld = answers.some(({ stale }) => stale) || isBetUnfinished;
+  const { why, help, ...rest } = story ?? {};
+  const explanations = { ...(why && !why.stale && { why }), ...(help && !help.stale && { help }) };
+  const hasOwnWords =
+    (question !== undefined && !isBetWithheld) ||
+    Object.keys(explanations).length > 0 ||
+    stops.some(({ stale, drafted }) => !stale && !drafted);
+  return {
+    ...(stops.some(isWithheld) && { stops: stops.map((stop) => (isWithheld(stop) ? toPlaceholder(stop) : stop)) }),
+    ...(isBetWithheld && { question: undefined, answers: undefined, shownWhen: undefined, watch: undefined }),
+    ...(story && (why?.stale || help?.stale) && { story: { ...rest, endMs: story.endMs, ...explanations } }),
+    ...(story?.stale && { title: preset?.title ?? UNTITLED }),
+    ...(story?.stale && !hasOwnWords && { by: undefined }),
+  };
+}
+
+/** A run as others may get it. It's the same object if nothing is withheld. */
+export function withoutWithheldText(scenario: Scenario, preset: Scenario | undefined): Scenario {
+  const redactions = Object.entries(getRedactions(scenario, preset, hasUnfinishedBet(scenario)));
+  if (redactions.every(([key, value]) => scenario[key as keyof Scenario] === value)) return scenario;
+  const fields = Object.entries({ ...scenario, ...Object.fromEntries(redactions) });
+  return Object.fromEntries(fields.filter(([, value]) => value !== undefined)) as Scenario;
 }

@@ -1,4 +1,5 @@
 import type { Json } from '../kernel/types.ts';
+import { getRedactions, type StoryText } from './authorsText.ts';
 import { decodeBlob, encodeBlob } from './blob.ts';
 import { ENGINE_VERSION } from './engine.ts';
 import { isJsonObject, type JsonObject } from './json.ts';
@@ -14,7 +15,7 @@ export type CustomCard = {
   readonly say?: string;
   /** Shown once the run has revealed its answer. */
   readonly after?: string;
-  /** Presenter notes, which `withoutPresenterNotes` removes for readers. */
+  /** Presenter notes, which `toReadersLesson` removes. */
   readonly notes?: string;
 };
 
@@ -131,13 +132,29 @@ export function checkLesson(input: unknown): Checked<CustomLesson> {
   return accept(lesson as unknown as CustomLesson);
 }
 
-/** The lesson as shared with readers. */
-export const withoutPresenterNotes = (lesson: CustomLesson): CustomLesson => ({
+/** A card's run is a diff from its preset, in which null removes a field. It hasn't been validated yet. */
+function withoutWithheldText(run: JsonObject): JsonObject {
+  const listObjects = (list: Json | undefined) => (Array.isArray(list) ? list.filter(isJsonObject) : []);
+  const text = {
+    stops: listObjects(run.stops),
+    answers: listObjects(run.answers),
+    question: run.question ?? undefined,
+    story: isJsonObject(run.story) ? run.story : undefined,
+  } as unknown as StoryText;
+  const { title, ...redactions } = getRedactions(text, undefined);
+  const { title: _, ...untitled } = run;
+  const titled = title === undefined ? run : run.preset === undefined ? { ...run, title } : untitled;
+  const changes = Object.entries(redactions).map(([key, value]) => [key, value ?? null]);
+  return { ...titled, ...Object.fromEntries(changes) };
+}
+
+/** The lesson without its presenter notes, and without the words that its runs withhold. */
+export const toReadersLesson = (lesson: CustomLesson): CustomLesson => ({
   ...lesson,
   cards: lesson.cards.map((card) => {
     if (typeof card === 'string') return card;
     const { notes: _, ...rest } = card;
-    return rest;
+    return rest.run ? { ...rest, run: withoutWithheldText(rest.run) } : rest;
   }),
 });
 

@@ -1,5 +1,6 @@
 import { STORY_STATE_KEY } from '../../features/story/stateKeys.ts';
 import { createRunKey } from '../../state/drafts.ts';
+import { NEW_STORY_STATE } from '../../state/navigation.ts';
 import { Dialog } from '../../ui/index.ts';
 import { openWithState } from '../openWithState.ts';
 import styles from './IncidentDialog.module.css';
@@ -7,7 +8,7 @@ import { incidentStarts } from './incidentStarts.prepared.ts';
 
 /** Starts the user's own story in the playground of their choice, which then leads to the editor. */
 export default function IncidentDialog({ onClose }: { readonly onClose: () => void }) {
-  const createState = () => ({ [STORY_STATE_KEY]: { key: createRunKey(), isNew: true } });
+  const createState = () => ({ ...NEW_STORY_STATE, [STORY_STATE_KEY]: { key: createRunKey() } });
   return (
     <Dialog title="Tell your incident" size="wide" onClose={onClose}>
       <p>

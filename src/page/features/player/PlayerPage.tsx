@@ -26,11 +26,11 @@ import { getCurrentTitle, getLoadedPreset, getLoadedWorld } from '../../state/ca
 import { getHistoryEntryId, getSavedViewMs, wasLeftPaused } from '../../state/historyEntries.ts';
 import { getLessonState } from '../../state/lessonPosition.ts';
 import { type OpenLesson, parseLessonQuery, validateLessonQuery } from '../../state/lessonQuery.ts';
-import { toLessonLink } from '../../state/links.ts';
+import { openTabLink, toLessonLink } from '../../state/links.ts';
 import { useFollowing, useLiveSession } from '../../state/liveSession.ts';
 import { LONG_RUN_KEY } from '../../state/longRuns.ts';
 import { getMissingSelectionNotice } from '../../state/missingSelection.ts';
-import { openLink, openLongRun } from '../../state/openLink.ts';
+import { openLongRun } from '../../state/openLink.ts';
 import { PLAYGROUND_PANEL_ID } from '../../state/panelIds.ts';
 import { findTabRun, type TabRun } from '../../state/playgroundTabs.ts';
 import { queryToLink } from '../../state/queryLink.ts';
@@ -96,7 +96,7 @@ function PlayerPageContent({
   const [visit, setVisit] = useState<Visit>();
   const [, rerender] = useReducer((count: number) => count + 1, 0);
   const longRunId = query.get(LONG_RUN_KEY);
-  const open = () => (longRunId === null ? openLink(text) : openLongRun(longRunId));
+  const open = () => (longRunId === null ? openTabLink(text) : openLongRun(longRunId));
   // Within one history entry, URL changes come from the player itself and need no reopening.
   const opening = entry === visit?.entry ? undefined : open();
   if (opening?.ok !== undefined) {

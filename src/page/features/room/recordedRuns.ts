@@ -3,7 +3,7 @@ import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import type { Poll, PresenterRun } from '#runs/live-protocol/messages.ts';
 import type { SessionState } from '#runs/playback/types.ts';
 import { getCurrentTitle } from '../../state/catalogues.ts';
-import { createLink } from '../../state/links.ts';
+import { createPublicLink } from '../../state/links.ts';
 import { isChangedRun } from '../../state/scenarioChanges.ts';
 import { getCounterfactualKeys } from '../../state/viewLink.ts';
 import { usePanelStore } from '../lessons/panelStore.ts';
@@ -60,8 +60,8 @@ type ProjectorRun = v.InferOutput<typeof runSchema>;
 /** Links to the run as it was opened and, if it has changed, as it is now. */
 export function getRunLinks(state: SessionState): PresenterRun | undefined {
   const { opened, scenario, isPlayground } = state;
-  const first = createLink(opened);
-  const now = createLink(scenario, getCounterfactualKeys(state));
+  const first = createPublicLink(opened);
+  const now = createPublicLink(scenario, getCounterfactualKeys(state));
   if (first === undefined || now === undefined) return undefined;
   return { opened: first, ...(first !== now && { now }), ...(isPlayground && { hasDesk: true }) };
 }

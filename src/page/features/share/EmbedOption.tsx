@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { escapeHtml } from '#common/utils/text.ts';
 import { areLinksTemporary, getPermanentUrl } from '../../state/absoluteUrl.ts';
 import { getCurrentTitle } from '../../state/catalogues.ts';
-import { createLink } from '../../state/links.ts';
+import { createPublicLink } from '../../state/links.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import { getViewKeys } from '../../state/viewLink.ts';
 import { copyText, describeManualCopy } from '../../ui/clipboard.ts';
@@ -24,7 +24,7 @@ export function EmbedOption({ snapshot, story, picture, setStatus }: ShareOption
   const [isManualCopy, setManualCopy] = useState(false);
   const live = useLiveSession();
   const blockingHeader = useFrameBlockingHeader();
-  const link = story?.link ?? createLink(scenario, getViewKeys(snapshot));
+  const link = story?.link ?? createPublicLink(scenario, getViewKeys(snapshot));
   if (link === undefined) return null;
   const html = embedHtml(story?.headline ?? getCurrentTitle(scenario), getPermanentUrl(link, live));
   const copy = async () => {

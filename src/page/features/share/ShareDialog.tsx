@@ -6,12 +6,13 @@ import { linkClass } from '#engine/simulation/scenarios/linkFormat.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import type { Session } from '#runs/playback/session.ts';
 import type { SessionState } from '#runs/playback/types.ts';
-import { areLinksTemporary, getLiveUrl, getPermanentUrl } from '../../state/absoluteUrl.ts';
+import { areLinksTemporary, getLiveUrl, getPermanentUrl, LOCAL_LINK_WARNING } from '../../state/absoluteUrl.ts';
 import { getCurrentTitle } from '../../state/catalogues.ts';
 import { isRound } from '../../state/gameRound.ts';
-import { isTooLongForLink } from '../../state/links.ts';
+import { createLink, isTooLongForLink, toPublicRun } from '../../state/links.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
+import { isLocalUrl } from '../../state/publishedUrl.ts';
 import { isAnswerRevealed } from '../../state/runProgress.ts';
 import { saveFile } from '../../state/saveFile.ts';
 import { findDareId, getMomentKeys, getViewKeys } from '../../state/viewLink.ts';
@@ -137,7 +138,7 @@ function ShareContent({ snapshot, isQrCodeShown, setQrCodeShown, onClose }: Shar
   };
   const download = () => {
     const name = `${scenario.preset ?? 'scenario'}-seed-${scenario.seed}.json`;
-    saveFile(name, writeRunFile(scenario, view), 'application/json');
+    saveFile(name, writeRunFile(toPublicRun(scenario), view), 'application/json');
     setStatus('The download has started.');
   };
 
@@ -227,6 +228,7 @@ function ShareContent({ snapshot, isQrCodeShown, setQrCodeShown, onClose }: Shar
           <StatusLine>{status}</StatusLine>
         </div>
         <Omissions scenario={scenario} onReview={edit} />
+        {status !== '' && isLocalUrl(url) && <p className={styles.about}>{LOCAL_LINK_WARNING}</p>}
         {areLinksTemporary() && (
           <p className={styles.about}>
             The link works only while the laptop that serves this page is on. To keep the run, download the file.
@@ -248,7 +250,7 @@ function ShareContent({ snapshot, isQrCodeShown, setQrCodeShown, onClose }: Shar
               }
             />
           </div>
-          <SavedRuns title={getCurrentTitle(scenario)} link={runLink} onOpen={onClose} />
+          <SavedRuns title={getCurrentTitle(scenario)} link={createLink(scenario, view)!} onOpen={onClose} />
         </AfterPaint>
       )}
     </div>

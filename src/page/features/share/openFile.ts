@@ -1,5 +1,5 @@
 import type { Catalogue } from '#engine/simulation/scenarios/catalogue.ts';
-import { checkLesson, linkToLesson, withoutPresenterNotes } from '#engine/simulation/scenarios/customLesson.ts';
+import { checkLesson, linkToLesson, toReadersLesson } from '#engine/simulation/scenarios/customLesson.ts';
 import { isJsonObject } from '#engine/simulation/scenarios/json.ts';
 import { withCurrentLibraryTexts } from '#engine/simulation/scenarios/migrations/libraryTexts.ts';
 import {
@@ -123,8 +123,8 @@ function openLesson(content: Json): string | undefined {
   if (!lesson.ok) return lesson.problem.sentence;
   const link = linkToLesson(lesson.value);
   const text = JSON.stringify(lesson.value);
-  // Keep presenter notes out of the URL.
-  const hasNotes = JSON.stringify(withoutPresenterNotes(lesson.value)) !== text;
+  // Keep presenter notes and withheld words out of the URL.
+  const hasNotes = JSON.stringify(toReadersLesson(lesson.value)) !== text;
   if (link !== undefined && !hasNotes) location.hash = link;
   else {
     // Reuse the key if this lesson is already saved.

@@ -6,7 +6,7 @@ import { getOtherSiteUrl, isServedLive } from '../../state/absoluteUrl.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
 import { isRound } from '../../state/gameRound.ts';
 import { isCustomLessonId } from '../../state/lessonPosition.ts';
-import { createLink, toLessonLink } from '../../state/links.ts';
+import { createLink, createPublicLink, toLessonLink } from '../../state/links.ts';
 import type { LessonPlace } from '../../state/positionStore.ts';
 import { writeStoryLink } from '../../state/storyLink.ts';
 import { listTextKeys, readSavedText } from '../../state/texts/savedText.ts';
@@ -36,7 +36,7 @@ export function createSharedLink(
   view: LinkView,
   place: LessonPlace | undefined,
 ): SharedLink | undefined {
-  const runLink = createLink(run.scenario, view);
+  const runLink = createPublicLink(run.scenario, view);
   if (runLink === undefined) return undefined;
   const isInWorkshop = place !== undefined && place.lesson !== '' && !isCustomLessonId(place.lesson);
   if (!isInWorkshop) return { runLink, link: runLink, previewPath: getRunPreviewPath(run, view, runLink) };
@@ -46,7 +46,7 @@ export function createSharedLink(
 
 /** A story leaves a workshop's step behind, so it has its playground's preview page. */
 export function createSharedStoryLink(run: SessionState, viewMs: number): Omit<SharedLink, 'runLink'> | undefined {
-  const link = writeStoryLink(run, { viewMs, ...getCounterfactualKeys(run) }, createLink);
+  const link = writeStoryLink(run, { viewMs, ...getCounterfactualKeys(run) }, createPublicLink);
   return link === undefined ? undefined : { link, previewPath: getRunPreviewPath(run, {}, link) };
 }
 

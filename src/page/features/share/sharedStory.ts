@@ -37,10 +37,11 @@ export const hasHeadline = (story: SharedStory | undefined): boolean =>
 
 function planStory(snapshot: SessionState) {
   const viewMs = microsToMs(Math.round(snapshot.viewMicros));
-  const links = createSharedStoryLink(snapshot, viewMs);
-  if (links === undefined) return undefined;
   const panel = snapshot.isPlayground ? PLAYGROUND_PANEL_ID : undefined;
   const opened = openStory({ scenario: snapshot.scenario, view: { viewMs, panel } });
+  // A later end withholds more of the story.
+  const links = createSharedStoryLink({ ...snapshot, scenario: opened.scenario }, viewMs);
+  if (links === undefined) return undefined;
   const ownHeadline = findCurrentHeadline(opened);
   const { request } = opened;
   const { scenario, endMicros } = request;

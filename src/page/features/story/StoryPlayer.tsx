@@ -219,6 +219,7 @@ export function StoryPlayer({ opened, stops, isEmbedded, siteMenu, renderByline,
             <div lang={lang}>
               <AnswerButtons answers={scenario.answers!} chosen={chosen} onChoose={bet} />
             </div>
+            {lacksSteps && <DraftStatus {...{ opened, draft, linkProps }} />}
           </>
         )}
         {screen === 'summary' && (

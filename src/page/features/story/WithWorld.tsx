@@ -1,14 +1,15 @@
 import { type ReactNode, useState } from 'react';
 import type { OpenedLink } from '#engine/simulation/scenarios/linkFormat.ts';
 import type { Checked } from '#engine/simulation/scenarios/types.ts';
+import { openTabLink } from '../../state/links.ts';
 import { LONG_RUN_KEY } from '../../state/longRuns.ts';
-import { type OpenLinkResult, openLink, openLongRun } from '../../state/openLink.ts';
+import { type OpenLinkResult, openLongRun } from '../../state/openLink.ts';
 import { queryToLink } from '../../state/queryLink.ts';
 import { Lazy } from '../../ui/index.ts';
 
 export function openAddress(query: URLSearchParams): OpenLinkResult {
   const longRunId = query.get(LONG_RUN_KEY);
-  return longRunId === null ? openLink(queryToLink(query)) : openLongRun(longRunId);
+  return longRunId === null ? openTabLink(queryToLink(query)) : openLongRun(longRunId);
 }
 
 type Props = { open(): OpenLinkResult; children(result: Checked<OpenedLink>): ReactNode };

@@ -20,9 +20,6 @@ export function readOwnStoryKey(): string | undefined {
   return typeof key === 'string' ? key : undefined;
 }
 
-/** Whether *Tell your incident* has led to this history entry. */
-export const isNewStory = (): boolean => readScreenState(STORY_STATE_KEY)?.isNew === true;
-
 /** Opens the user's own story in the player or on the reader's page. */
 export const openOwnStory = (address: string, key: string): void => openAfresh(address, { [STORY_STATE_KEY]: { key } });
 

@@ -1,6 +1,6 @@
 import { formatCounted } from '#common/format/format.ts';
 import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
-import { UNTITLED, withholdExplanations } from '#engine/simulation/scenarios/authorsText.ts';
+import { hasUnfinishedBet, UNTITLED, withholdExplanations } from '#engine/simulation/scenarios/authorsText.ts';
 import type { LinkView, OpenedLink } from '#engine/simulation/scenarios/linkFormat.ts';
 import type { AnswerOption, Scenario, Stop } from '#engine/simulation/scenarios/types.ts';
 import { getValidStops, hasPresetStops } from '#runs/playback/stops.ts';
@@ -88,13 +88,6 @@ export function countStaleTexts(scenario: Scenario): number {
   const headline = findOwnHeadline(scenario) ? story : undefined;
   const texts = [...stops.filter(({ drafted }) => !drafted), ...answers, headline, story?.why, story?.help];
   return texts.filter((text) => text?.stale).length;
-}
-
-/** The editor saves a bet while it's being written. */
-export function hasUnfinishedBet({ story, question, answers = [] }: Scenario): boolean {
-  const isBegun = question !== undefined || answers.length > 0;
-  const isFinished = question !== undefined && answers.length >= 2 && answers.some(({ right }) => right);
-  return story !== undefined && isBegun && !isFinished;
 }
 
 /** Tells an author what a story's readers won't get. Undefined if they get all of it. */

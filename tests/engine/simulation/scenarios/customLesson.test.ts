@@ -1,11 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import {
-  checkLesson,
-  linkToLesson,
-  readLesson,
-  withoutPresenterNotes,
-} from '#engine/simulation/scenarios/customLesson.ts';
+import { checkLesson, linkToLesson, readLesson, toReadersLesson } from '#engine/simulation/scenarios/customLesson.ts';
 
 const LESSON = {
   format: 1 as const,
@@ -29,7 +24,7 @@ test('a lesson round-trips through its link', () => {
 
 test('removes presenter notes for readers', () => {
   const cards = [{ say: 'Who leads?', notes: 'Ask the last row.' }, '04-consensus/safe'];
-  const { cards: read } = withoutPresenterNotes({ ...LESSON, cards });
+  const { cards: read } = toReadersLesson({ ...LESSON, cards });
   expect(read).toEqual([{ say: 'Who leads?' }, '04-consensus/safe']);
 });
 

@@ -1,6 +1,6 @@
 import { render, screen } from '@testing-library/react';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { linkToLesson, withoutPresenterNotes } from '#engine/simulation/scenarios/customLesson.ts';
+import { linkToLesson, toReadersLesson } from '#engine/simulation/scenarios/customLesson.ts';
 import CustomLessonPage from '#page/features/authoring/lessons/CustomLessonPage.tsx';
 import { followCustomLesson } from '#page/features/authoring/lessons/presentedLesson.ts';
 import { getLessonPosition, setLessonPosition } from '#page/state/lessonPosition.ts';
@@ -40,7 +40,7 @@ test.each([
 test('an author who opens their own link keeps the notes that the link omits', async () => {
   const lesson = { ...LESSON, format: 1 as const, cards: [{ say: 'Talk about it.', notes: 'Wait for the last row.' }] };
   saveLesson({ key: 'mine', lesson });
-  const link = linkToLesson(withoutPresenterNotes(lesson))!;
+  const link = linkToLesson(toReadersLesson(lesson))!;
   render(<CustomLessonPage name={undefined} query={new URLSearchParams(link.slice(link.indexOf('?')))} />);
   await screen.findByRole('heading', { name: LESSON.title });
   expect(readLessons()).toEqual([{ key: 'mine', lesson }]);

@@ -1,10 +1,11 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { hasUnfinishedBet } from '#engine/simulation/scenarios/authorsText.ts';
 import { getFirstVersion } from '#engine/simulation/scenarios/migrations/workVersions.ts';
 import { endingAt } from '#engine/simulation/scenarios/scenario.ts';
 import { checkShape } from '#engine/simulation/scenarios/shape.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { applyEdits, toEdits, withAllConfirmed, withEnd } from '#page/features/authoring/story/edits.ts';
-import { countStaleTexts, hasUnfinishedBet, listOwnStops, openStory } from '#page/features/story/openedStory.ts';
+import { countStaleTexts, listOwnStops, openStory } from '#page/features/story/openedStory.ts';
 import {
   refreshDraftedSteps,
   replaceDraftedSteps,

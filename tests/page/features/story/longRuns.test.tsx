@@ -6,6 +6,7 @@ import { StoryPage } from '#page/features/story/StoryPage.tsx';
 import { useTimedStops } from '#page/features/story/useTimedStops.ts';
 import { DraftNote } from '#page/features/why/DraftNote.tsx';
 import { getLoadedPreset, loadCatalogue } from '#page/state/catalogues.ts';
+import { createLink } from '#page/state/links.ts';
 import { getWorldModule } from '#page/state/worldModules.ts';
 import type { StoryMessage } from '#runs/stories/browserWorker.ts';
 import { useInlineStoryWorker } from '../../../support/storyWorker.ts';
@@ -75,4 +76,15 @@ test('the search for a step’s moment ends when the draft gives up', async () =
   rerender(true);
   await expect.poll(() => result.current.timed).toEqual({ stops: [], unmet: [never] });
   expect(result.current.progress.getState()).toBeLessThan(100);
+});
+
+test('a story with a bet shows its progress while the answer waits for the draft', async () => {
+  const worker = mockWorker();
+  const bet = { question: 'Twice?', answers: [{ text: 'Yes', right: true as const }, { text: 'No' }] };
+  const link = createLink({ ...getLoadedPreset('sandbox-retries')!, story: { endMs: 9_000 }, ...bet })!;
+  render(<StoryPage query={new URLSearchParams(link.split('?')[1])} siteMenu={null} renderByline={() => null} />);
+  const answer = await screen.findByRole('button', { name: /Yes/ });
+  act(() => answer.click());
+  worker.send({ percent: 40 });
+  expect(screen.getByLabelText<HTMLProgressElement>('Replaying the run').value).toBe(40);
 });

@@ -1,9 +1,5 @@
 import { useState } from 'react';
-import {
-  linkToLesson,
-  MAX_LESSON_TEXT_LENGTHS,
-  withoutPresenterNotes,
-} from '#engine/simulation/scenarios/customLesson.ts';
+import { linkToLesson, MAX_LESSON_TEXT_LENGTHS, toReadersLesson } from '#engine/simulation/scenarios/customLesson.ts';
 import { getPermanentUrl } from '../../../state/absoluteUrl.ts';
 import { useLiveSession } from '../../../state/liveSession.ts';
 import { copyText } from '../../../ui/clipboard.ts';
@@ -24,7 +20,7 @@ export function AuthorTools({ editor }: { readonly editor: CustomLessonEditor })
   const [isCodeShown, setCodeShown] = useState(false);
   const { current, card, change, setStatus } = editor;
   const { lesson } = current!;
-  const link = linkToLesson(withoutPresenterNotes(lesson));
+  const link = linkToLesson(toReadersLesson(lesson));
   const titleField = useRequiredText(lesson.title, DEFAULT_TITLE, (title) => change({ title }, card));
   const copy = async () =>
     setStatus(

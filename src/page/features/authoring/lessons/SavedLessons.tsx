@@ -1,4 +1,4 @@
-import { linkToLesson, withoutPresenterNotes } from '#engine/simulation/scenarios/customLesson.ts';
+import { linkToLesson, toReadersLesson } from '#engine/simulation/scenarios/customLesson.ts';
 import { getPermanentUrl } from '../../../state/absoluteUrl.ts';
 import { useLiveSession } from '../../../state/liveSession.ts';
 import { openAfresh } from '../../../state/navigation.ts';
@@ -47,7 +47,7 @@ function LessonItem({ saved, name }: { readonly saved: SavedLesson; readonly nam
   const live = useLiveSession();
   const { key, lesson } = saved;
   const isOwn = !isFromLink(saved);
-  const link = linkToLesson(withoutPresenterNotes(lesson));
+  const link = linkToLesson(toReadersLesson(lesson));
   const about = (
     <>
       {isOwn ? <p>Your own</p> : <Byline by={lesson.by} />}

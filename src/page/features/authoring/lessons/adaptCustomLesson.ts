@@ -1,5 +1,5 @@
 import type { Lesson } from '#engine/curriculum/lesson.ts';
-import { type CustomLesson, linkToLesson, withoutPresenterNotes } from '#engine/simulation/scenarios/customLesson.ts';
+import { type CustomLesson, linkToLesson, toReadersLesson } from '#engine/simulation/scenarios/customLesson.ts';
 import { toCustomLessonId } from '../../../state/lessonPosition.ts';
 import type { SavedLesson } from '../../../state/savedLessons.ts';
 import { type LazyModule, lazyModule } from '../../../ui/index.ts';
@@ -29,7 +29,7 @@ export function adaptCustomLesson({ key, lesson }: SavedLesson): Lesson {
     own: {
       by: lesson.by,
       lang: lesson.lang,
-      link: linkToLesson(withoutPresenterNotes(lesson)),
+      link: linkToLesson(toReadersLesson(lesson)),
       notesLink: linkToLesson(lesson),
     },
   };

@@ -3,7 +3,7 @@ import {
   type CustomLesson,
   checkLesson,
   readLesson,
-  withoutPresenterNotes,
+  toReadersLesson,
 } from '#engine/simulation/scenarios/customLesson.ts';
 import { sortedJson } from '#engine/simulation/scenarios/json.ts';
 import { parseScenarioText } from '#engine/simulation/scenarios/scenarioFile.ts';
@@ -38,9 +38,7 @@ function readLessonFromUrl(query: URLSearchParams): RequestedLesson {
   // The author may be opening their own link.
   const original =
     parsed.ok &&
-    all.find(
-      ({ lesson }) => isSameLesson(lesson, parsed.value) || isSameLesson(withoutPresenterNotes(lesson), parsed.value),
-    );
+    all.find(({ lesson }) => isSameLesson(lesson, parsed.value) || isSameLesson(toReadersLesson(lesson), parsed.value));
   // Prefer the saved copy, which also has the presenter notes.
   return original ? { key: original.key, parsed: accept(original.lesson) } : { key: getLinkLessonKey(query), parsed };
 }

@@ -7,7 +7,7 @@ import { asSentence } from '#engine/simulation/scenarios/validation.ts';
 import { getPermanentUrl } from '../../../state/absoluteUrl.ts';
 import { saveBookmark } from '../../../state/bookmarks.ts';
 import { getCurrentTitle } from '../../../state/catalogues.ts';
-import { createAddress, createLink, isTooLongForLink } from '../../../state/links.ts';
+import { createAddress, createPublicLink, createTabLink, isTooLongForLink, toPublicRun } from '../../../state/links.ts';
 import { useLiveSession } from '../../../state/liveSession.ts';
 import { to } from '../../../state/route.ts';
 import { getStoryDraft, listWords, parseStory } from '../../../state/savedStories.ts';
@@ -85,7 +85,7 @@ function SavedEditor({ opening, source, siteMenu, onReplaced }: EditorProps) {
   const ownText = useRef(savedText);
   const { isPlayground } = opened;
   const getView = ({ story }: Scenario) => ({ ...opened.view, viewMs: isPlayground ? story?.endMs : undefined });
-  const getLink = (scenario: Scenario, write = createLink) =>
+  const getLink = (scenario: Scenario, write = createTabLink) =>
     writeStoryLink({ scenario, isPlayground }, getView(scenario), write)!;
   const toFile = (scenario: Scenario) => writeRunFile(scenario, getView(scenario));
 
@@ -120,27 +120,33 @@ function SavedEditor({ opening, source, siteMenu, onReplaced }: EditorProps) {
     if (savedText !== undefined) saveBookmark(`story.${key}`, { isFinished: true });
   }
   const report = (result: string) => setStatus(`${result} ${describeOmissions(scenario) ?? ''}`.trim());
-  function download(): void {
+  const download = (run: Scenario) => saveFile('story.json', toFile(run), 'application/json');
+  function downloadForReaders(): void {
     markFinished();
-    saveFile('story.json', toFile(scenario), 'application/json');
+    download(toPublicRun(scenario));
     report('The download has started. To read the story, drop its file on this site.');
   }
   async function copy(): Promise<void> {
     if (isTooLongForLink(scenario)) return setTooLong(true);
     markFinished();
-    const isCopied = await copyText(getPermanentUrl(getLink(scenario), live));
+    const url = getPermanentUrl(getLink(scenario, createPublicLink), live);
+    const isCopied = await copyText(url);
     report(isCopied ? 'Link copied.' : 'This browser can’t copy, so send the address of this page.');
   }
 
   const controls = (
     <>
       <Button onClick={() => openOwnStory(createAddress(scenario, getView(scenario))!, key)}>Change the run</Button>
-      <Button kind="primary" icon={isTooLong ? <DownloadIcon /> : <LinkIcon />} onClick={isTooLong ? download : copy}>
+      <Button
+        kind="primary"
+        icon={isTooLong ? <DownloadIcon /> : <LinkIcon />}
+        onClick={isTooLong ? downloadForReaders : copy}
+      >
         {isTooLong ? 'Download the file' : 'Copy link'}
       </Button>
       <div className={styles.status}>
         <StatusLine>{status || (isTooLong ? 'This story is too long for a link, so send its file.' : '')}</StatusLine>
-        <UnsavedText textKey={draft.key} onDownload={download}>
+        <UnsavedText textKey={draft.key} onDownload={() => download(scenario)}>
           this story
         </UnsavedText>
       </div>

@@ -3,7 +3,7 @@ import { UNTITLED } from '#engine/simulation/scenarios/authorsText.ts';
 import type { OpenedLink } from '#engine/simulation/scenarios/linkFormat.ts';
 import { getPermanentUrl } from '../../../state/absoluteUrl.ts';
 import { saveBookmark } from '../../../state/bookmarks.ts';
-import { createAddress, createLink, isTooLongForLink } from '../../../state/links.ts';
+import { createAddress, createPublicLink, isTooLongForLink } from '../../../state/links.ts';
 import { useLiveSession } from '../../../state/liveSession.ts';
 import { openAfresh } from '../../../state/navigation.ts';
 import { to } from '../../../state/route.ts';
@@ -12,7 +12,7 @@ import { useStored } from '../../../state/storage.ts';
 import { writeStoryLink } from '../../../state/storyLink.ts';
 import { deleteVersions } from '../../../state/texts/draft.ts';
 import { readSavedText } from '../../../state/texts/savedText.ts';
-import { useCopy } from '../../../ui/CopyButton.tsx';
+import { CopyLabel, useCopy } from '../../../ui/CopyButton.tsx';
 import { Button } from '../../../ui/index.ts';
 import { useUndo } from '../../../ui/useUndo.tsx';
 import { useStory } from '../../session/analysis/useStory.ts';
@@ -91,7 +91,7 @@ function StoryItem({ story: { key, text, title, isDeleted }, opening, mayDraft, 
   const { replace } = getStoryDraft(key);
 
   function copyLink(): void {
-    copy(getPermanentUrl(writeStoryLink(opened!, opening!.view, createLink)!, live));
+    copy(getPermanentUrl(writeStoryLink(opened!, opening!.view, createPublicLink)!, live));
     setHasCopied(true);
     saveBookmark(`story.${key}`, { isFinished: true });
   }
@@ -113,7 +113,7 @@ function StoryItem({ story: { key, text, title, isDeleted }, opening, mayDraft, 
           </Button>
           {!isTooLongForLink(opened.scenario) && (
             <Button size="small" aria-live="polite" onClick={copyLink}>
-              {status ?? 'Copy link'}
+              <CopyLabel status={status}>Copy link</CopyLabel>
             </Button>
           )}
         </>

@@ -3,7 +3,7 @@ import type { Session } from '#runs/playback/session.ts';
 import { getPermanentUrl, type LiveHost } from '../../../state/absoluteUrl.ts';
 import { isRound } from '../../../state/gameRound.ts';
 import { useRememberedLog } from '../../../state/importedLogStore.ts';
-import { createAddress, createLink } from '../../../state/links.ts';
+import { createAddress, createPublicLink } from '../../../state/links.ts';
 import { useFollowing, useLiveSession } from '../../../state/liveSession.ts';
 import { navigate } from '../../../state/navigation.ts';
 import { usePositionStore } from '../../../state/positionStore.ts';
@@ -148,6 +148,6 @@ function getStoryItem(session: Session, theme: LinkView['theme']): MenuItem {
 /** A link to the current run and playback time. Falls back to the page's URL if the run can't be encoded. */
 function getCurrentRunUrl(session: Session, live: LiveHost): string {
   const state = session.getState();
-  const link = createLink(state.scenario, getMomentKeys(state));
+  const link = createPublicLink(state.scenario, getMomentKeys(state));
   return link === undefined ? location.href : getPermanentUrl(link, live);
 }

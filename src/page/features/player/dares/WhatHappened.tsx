@@ -1,9 +1,10 @@
 import type { MouseEvent, ReactNode } from 'react';
+import { isNewStory } from '../../../state/navigation.ts';
 import { getMomentKeys } from '../../../state/viewLink.ts';
 import { ChevronRightIcon, useIsPhone } from '../../../ui/index.ts';
 import { useSession, useSessionStore } from '../../session/useSession.ts';
 import { useStoryHref } from '../../session/useStoryHref.ts';
-import { editStory, isNewStory, readOwnStoryKey } from '../../story/editStory.ts';
+import { editStory, readOwnStoryKey } from '../../story/editStory.ts';
 import { useNavigationContext } from '../navigationContext.ts';
 import styles from './Dares.module.css';
 import { useReceivedRun } from './receivedRun.ts';
@@ -20,7 +21,8 @@ export function WhatHappened({ children }: { readonly children?: ReactNode }) {
   const session = useSessionStore();
   const { linkView } = useNavigationContext();
   const href = useStoryHref(linkView);
-  const isOwn = useSession(({ scenario }) => scenario.story !== undefined) && readOwnStoryKey() !== undefined;
+  const hasStory = useSession(({ scenario }) => scenario.story !== undefined);
+  const isOwn = isNewStory() || (hasStory && readOwnStoryKey() !== undefined);
   const [title, advice] = LABELS[!isOwn ? 'received' : isNewStory() ? 'new' : 'own'];
   function edit(event: MouseEvent): void {
     event.preventDefault();
@@ -44,7 +46,7 @@ export function ReceivedRunBanner({ className }: { readonly className?: string |
   const { isReceived } = useReceivedRun();
   const hasStory = useSession(({ scenario }) => scenario.story !== undefined);
   return (
-    (isReceived || hasStory) && (
+    (isReceived || hasStory || isNewStory()) && (
       <div className={className}>
         <WhatHappened />
       </div>

@@ -1,5 +1,6 @@
 import type { SessionState } from '#runs/playback/types.ts';
+import { isNewStory } from '../../../state/navigation.ts';
 import { listDareIds } from '../../../state/viewLink.ts';
 
 export const hasDares = ({ isPlayground, scenario }: SessionState): boolean =>
-  isPlayground && listDareIds(scenario).length > 0;
+  isPlayground && !isNewStory() && listDareIds(scenario).length > 0;

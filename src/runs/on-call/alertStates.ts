@@ -13,7 +13,9 @@ const SETTLE_TICKS = 2 * TICKS_PER_SECOND;
 /** A change has shown its effect once the run without it has had more harm. */
 function findShownStopIndex(outcome: Outcome, { stopIndex, series }: Try, unattended: Try): number | undefined {
   if (stopIndex === undefined) return undefined;
-  const avoidedIndex = markHarm(outcome, unattended.series).indexOf(true, stopIndex);
+  const avoidedIndex = markHarm(outcome, unattended.series).findIndex(
+    (isHarmful, index) => isHarmful && index >= stopIndex && unattended.series[index]! > series[index]!,
+  );
   return Math.min(series.length - 1, Math.max(stopIndex + SETTLE_TICKS, avoidedIndex));
 }
 
@@ -31,8 +33,10 @@ export function listAlertStates(
   const isHigh = (figure: number) => isTrouble(outcome, figure) || figure >= alert.threshold;
   function isTrue(index: number): boolean {
     if (witnessFigures) return witnessFigures[index] === 0;
-    // A level that hovers at its limit would make the banner flicker.
-    return !isLevel(outcome) || series.slice(Math.max(0, index - TICKS_PER_SECOND), index + 1).some(isHigh);
+    if (!isLevel(outcome)) return true;
+    // A level's brief dips would make the banner flicker.
+    const wasHigh = series.slice(Math.max(0, index - TICKS_PER_SECOND), index + 1).some(isHigh);
+    return wasHigh && series.slice(index, index + TICKS_PER_SECOND).some(isHigh);
   }
   return series.map((_, index) => (index >= stopIndex ? 'stopped' : isTrue(index) ? 'firing' : 'quiet'));
 }

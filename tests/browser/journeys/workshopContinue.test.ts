@@ -1,13 +1,4 @@
-import {
-  betAndRun,
-  expect,
-  getPositionMicros,
-  LAPTOP,
-  pause,
-  primaryButton,
-  test,
-  waitForIdle,
-} from '../../support/journey.ts';
+import { betAndRun, expect, getPositionMicros, LAPTOP, pause, test, waitForIdle } from '../../support/journey.ts';
 
 test.for([
   ['#/', /^Continue your workshop/],
@@ -16,7 +7,6 @@ test.for([
   'after a restart, Continue on %s opens the step’s run where it was left',
   async ([start, name], { open }) => {
     const { page } = await open('#/learn/05-streams?step=dotnet', LAPTOP);
-    await primaryButton(page).getByText('Place your bet').click();
     await betAndRun(page);
     await expect.poll(() => getPositionMicros(page)).toBeGreaterThan(500_000);
     await pause(page);

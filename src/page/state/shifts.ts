@@ -88,7 +88,7 @@ export const readFinishedShifts = (): readonly FinishedShift[] => [
   ...listUnlistedShifts(),
 ];
 
-export const findFinishedPlay = (deals: readonly Deal[], playId: string | undefined): ShiftProgress | undefined =>
+const findFinishedPlay = (deals: readonly Deal[], playId: string | undefined): ShiftProgress | undefined =>
   readFinishedShifts().find(({ shift, play }) => shift === formatShift(deals) && play.playId === playId)?.play;
 
 /** The play that a challenge was made from, if it was made in this browser. */

@@ -75,7 +75,7 @@ function parseRows(
       refusal ??
       new LogParseError(
         `line ${firstLine}`,
-        `No row has a clear outcome. In line ${firstLine}, ${describeValue(cell.column)} is ${describeValue(cell.value)}: expected a status such as done or failed, and no column that contradicts it.`,
+        `No row has a clear outcome. On line ${firstLine}, ${describeValue(cell.column)} is ${describeValue(cell.value)}: expected a status such as done or failed, and no column that contradicts it.`,
       )
     );
   return {

@@ -21,6 +21,8 @@ async function check(text: string, ...options: string[]) {
 }
 
 const WORKER = read('healthy').replaceAll('web', 'worker').replace('600', '10');
+const toPod = (spec: object, annotations = {}) =>
+  stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'other', annotations }, spec });
 const LEFT_OUT = { status: 2, refusals: [{ reason: 'leftOut' }] };
 const fails = (id: string) => ({ status: 1, findings: expect.arrayContaining([expect.objectContaining({ id })]) });
 
@@ -28,6 +30,21 @@ test.each<[string, string, object]>([
   ['a workload in a Template', read('openshift-template'), fails('grace-period')],
   ['a kind in capitals', WORKER.replace('Deployment', 'DEPLOYMENT'), { ...LEFT_OUT, ...fails('grace-period') }],
   ['a ReplicaSet of its own', WORKER.replace('Deployment', 'ReplicaSet'), fails('grace-period')],
+  [
+    'an application in an image with a server’s name',
+    toPod({ containers: [{ image: 'consumers/kafka:1.4', command: ['bundle', 'exec', 'karafka', 'server'] }] }),
+    fails('grace-period'),
+  ],
+  [
+    'a queue’s script in a server’s image',
+    toPod({ containers: [{ image: 'postgres:17', command: ['sh', '-c', '/scripts/consume-backup-queue.sh'] }] }),
+    fails('grace-period'),
+  ],
+  [
+    'a worker as a server’s native sidecar',
+    toPod({ containers: [{ image: 'nginx' }], initContainers: [{ image: 'shop', restartPolicy: 'Always' }] }),
+    fails('grace-period'),
+  ],
   ['a Rollout without its Deployment', read('rollout-reference'), LEFT_OUT],
   ['a misspelt kind', WORKER.replace('Deployment', 'Deploymnet'), LEFT_OUT],
   ['a missing ---', WORKER + read('healthy'), LEFT_OUT],
@@ -64,6 +81,11 @@ test('Jobs and well-known servers are named, and pass', async () => {
   const { status, notes } = await check(read('not-judged'));
   expect(status).toBe(0);
   expect(notes.map((note) => note.split(' ')[0]).sort()).toEqual(['broker', 'cache', 'import', 'migrate', 'report']);
+});
+
+test('a chart’s test pod is named, and passes', async () => {
+  const pod = toPod({ restartPolicy: 'Never', containers: [{ image: 'busybox' }] }, { 'helm.sh/hook': 'test' });
+  expect(await check(pod)).toMatchObject({ status: 0, notes: [expect.stringMatching(/^other /)] });
 });
 
 test.each([

@@ -52,6 +52,11 @@ it('gives health checks the values of the playground’s control', async () => {
   expect(Object.keys(fixes[0].set)).toEqual(['healthCheckMs']);
 });
 
+it('measures an outage that lasts up to the story’s end, and not up to the backlog’s last rise', async () => {
+  const { cause } = await readFailure('why', '#/story?s=sandbox-database&r=7&do=crash:database@9000&e=7', 25_000);
+  expect(cause).toContain('16 s');
+});
+
 it.each([
   ['story', [], 7],
   ['story', ['--until-ms', '60s'], 35],

@@ -14,6 +14,7 @@ import type { Cure, FailureFindings } from './failure.ts';
 import { describeAmount, describeEndlessWait, describeHarm, joinSentences, tellHarm } from './figurePhrases.ts';
 import { type Findings, investigate } from './findings.ts';
 import type { Replays } from './replays.ts';
+import { hasStopped } from './stoppage.ts';
 import { describeRecovery, describeStoppage, explainStoppage } from './stoppagePhrases.ts';
 import type { StoryRequest } from './storyRequest.ts';
 
@@ -50,7 +51,7 @@ function withStoppage(replays: Replays, { stoppage, recovery }: Findings, diagno
   const base = diagnosis ?? toUndiagnosed(world.id, '', reword(explainStoppage(stoppage!, recovery)));
   return {
     ...base,
-    harm: joinSentences(base.harm, reword(describeStoppage(replays, stoppage!)))!,
+    harm: joinSentences(reword(describeStoppage(replays, stoppage!)), base.harm)!,
     advice: joinSentences(reword(describeRecovery(replays, stoppage!, recovery, false)), base.advice),
   };
 }
@@ -116,10 +117,14 @@ function describeEffect(replays: Replays, cure: Cure): string {
     total: undefined,
     end: `At the end, ${change(evidence, describeAmount)}.`,
     ahead: `Another ${formatMoment(replays.aheadMicros)} later, ${change(evidence)}.`,
-    repaired: `If the fault ends at ${formatMoment(replays.endMicros)}, ${change(evidence)} in all.`,
+    repaired:
+      (evidence.amount !== amount || evidence.other !== other) &&
+      `If the fault ends at ${formatMoment(replays.endMicros)}, ${change(evidence)} by ${formatMoment(replays.endMicros + replays.aheadMicros)}.`,
   };
   const loss = evidence.movedTo ?? cost;
   return joinSentences(
+    hasStopped(replays, replay) && 'On its own, this doesn’t get the work going again.',
+    horizon === 'repaired' && cure.paysOffLater && 'It only postpones the problem, unless the fault ends.',
     `${capitalize(change({ outcome, amount, other }))}.`,
     extras[horizon],
     describeEndlessWait(replays, cure),

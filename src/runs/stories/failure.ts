@@ -167,7 +167,7 @@ function keepMain(
 /** The catalogue's harms that a meter stands for, in a replay up to where the meter shows them. */
 function listHarmsIn(replays: Replays, outcome: Outcome, replay: Replay) {
   const { amount, end, peakMicros } = replays.measure(outcome, replay);
-  const summary = replays.summarize(isLevel(outcome) || end < amount ? peakMicros : replays.endMicros, replay);
+  const summary = replays.summarize(end < amount ? peakMicros : replays.endMicros, replay);
   const harms = getHarms(summary.world, summary.scenario);
   const { harmIds = [outcome.id] } = findHarmWords(replays.run, outcome) ?? {};
   return harmIds.flatMap((id) => {

@@ -87,6 +87,11 @@ describe('a log with a failure', () => {
     expect(getStatus(toCsv(toRows({ status: 'failed' }, { status: 'kaput' })))).toBe(1);
   });
 
+  test('can’t pass with a success flag that one finished row lacks, or with a stalled job', () => {
+    expect(getStatus(toCsv(toRows({ status: 'completed', success: true }, { success: '' })))).toBe(2);
+    expect(getStatus(toCsv(toRows({ status: 'completed' }, { status: 'stalled', finished_at: '' })))).toBe(2);
+  });
+
   test('asks whether its usual status is a success, and takes the answer', () => {
     const text = toCsv(toRows({ status: 'Sent' }));
     expect(importLog(text)).toMatchObject({ question: { word: 'Sent' } });
@@ -154,6 +159,7 @@ describe('a log with a failure', () => {
       ['result', 42, 'declined'],
       ['Job succeeded?', 'Y', 'N'],
       ['notes', '', 'FAILED'],
+      ['response', '200 OK', '500 Internal Server Error'],
       ['output', { success: true }, { success: false }],
     );
     const write = fc.constantFrom(toCsv, toJsonLines, toEvents);

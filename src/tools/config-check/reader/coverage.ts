@@ -3,7 +3,7 @@ import { isKafka, type StackId } from '#engine/vendors/stacks.ts';
 import { refuseFile } from './decode.ts';
 import type { ParsedFile } from './parseFile.ts';
 import { getLayer } from './readers/appSettings.ts';
-import { findPod, findWorkloadKind, getKind, isJobKind } from './readers/kubernetes.ts';
+import { findPod, findWorkloadKind, getKind, isHookPod, isJobKind } from './readers/kubernetes.ts';
 import { findServer } from './readers/serverImages.ts';
 import { findSigns, findSignsInText, GRACE_PERIOD, listImages, type Sign } from './signs.ts';
 import { get, getItems, getText, type Tree } from './tree.ts';
@@ -80,6 +80,7 @@ function findPodGap(pod: Tree, owner: Tree | undefined, file: string): Gap | und
 
   const kind = getKind(owner);
   const place = { name: toName(getName(owner)) ?? 'workload', file, line: (owner ?? pod).line };
+  if (isHookPod(owner)) return { notJudged: describeNotJudged(place, 'it’s a Helm hook, which runs once') };
   if (isJobKind(kind)) {
     if (ownPod !== undefined && pod !== ownPod) return misplaced;
     return {

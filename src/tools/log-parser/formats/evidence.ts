@@ -7,6 +7,7 @@ import {
   isEmptyCell,
   isErrorResult,
   isLevelColumn,
+  isSuccessFlag,
   looksLikeFailure,
 } from '../values/outcomes.ts';
 import type { ParsedAttempt } from './parsedAttempt.ts';
@@ -72,7 +73,7 @@ const ERROR_NAME =
   /^(?:(?:has |is )?(?:err|errors?|exception|fehler|traceback|stack ?trace)|fail(?:ed|ure) reason)(?: ?(?:message|msg|text|code|class|type|name|details?))?$/;
 /** A setting, a route, or something about earlier attempts. */
 const HARMLESS_NAME = /\b(?:last|prev|previous|prior|old|from|count|max|limit|rate|on|ignore|expected|queue|topic)\b/;
-const ABOUT_OUTCOME = /\b(?:status|state|result|outcome)\b/;
+const ABOUT_OUTCOME = /\b(?:status|state|result|outcome|response)\b/;
 
 /** A value that is a failure in any column. */
 const FAILED = /^(?:job|task)?[ ._:-]?(?:fail(?:ed|ure)?|error(?:ed)?|crashed|timed[ _]?out)(?:$|: )/i;
@@ -151,6 +152,10 @@ export function createSuccessCheck(table: Table, columns: ColumnMapping, report:
   });
   // A column that is empty throughout has no role.
   const unusedStatus = others.find(({ column }) => STATUS_NAME.test(toName(headers[column]!)))?.column;
+  const isFilled = (column: number) => table.rows.some(({ cells }) => !isEmptyCell(cells[column]!));
+  const flag = others.find(({ column }) => isSuccessFlag(toName(headers[column]!)) && isFilled(column))?.column;
+  // Without these, a finished row has no verdict, or has lost one that the other rows have.
+  const required = isEventTable ? [] : [outcome === undefined ? unusedStatus : undefined, flag];
   const isQualified = memoize((value) => FAILURE_WORD.test(value) && parseEventType(value) === 'done');
   const hasWords = outcome !== undefined && createOutcomeParser(headers[outcome]!) === undefined;
 
@@ -168,8 +173,7 @@ export function createSuccessCheck(table: Table, columns: ColumnMapping, report:
       if (objection === 'disagrees') return object(column, objection);
       if (objection === 'unreadable') unreadable ??= column;
     }
-    if (!isEventTable && unusedStatus !== undefined && outcome === undefined && isEmptyCell(cells[unusedStatus]!))
-      unreadable ??= unusedStatus;
+    unreadable ??= required.find((column) => column !== undefined && isEmptyCell(cells[column]!));
     return unreadable === undefined || object(unreadable, 'unreadable');
   };
 }

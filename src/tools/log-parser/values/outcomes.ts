@@ -15,7 +15,7 @@ export const isErrorColumn = (name: string): boolean =>
 export const hasError = (value: string): boolean =>
   !isEmptyCell(value) && !/^(?:0|false|f|no?|\[\]|\{\})$/i.test(value);
 
-const isSuccessFlag = (name: string): boolean =>
+export const isSuccessFlag = (name: string): boolean =>
   /^(?:is |was )?(?:succe[a-z]*|ok|passed|done|completed?)$/.test(toWords(name));
 export const isLevelColumn = (name: string): boolean =>
   /^(?:(?:log )?level(?: ?name)?|lvl|severity(?: text)?)$/.test(toWords(name));

@@ -54,9 +54,19 @@ const getSome = (tree: Tree | undefined) => getItems(tree).slice(0, MAX_ITEMS);
 export const getKind = (object: Tree | undefined): string => getText(get(object, 'kind')) ?? '';
 export const isJobKind = (kind: string): boolean => kind.endsWith('Job');
 
+/** A pod that Helm runs once, as a chart's test does. */
+export const isHookPod = (object: Tree | undefined): boolean =>
+  getKind(object) === 'Pod' && get(object, 'metadata', 'annotations', 'helm.sh/hook') !== undefined;
+
 /** As Kubernetes spells it. */
 export const findWorkloadKind = (object: Tree): string | undefined =>
-  WORKLOAD_KINDS.find((kind) => kind.toLowerCase() === getKind(object).toLowerCase());
+  WORKLOAD_KINDS.find((kind) => kind.toLowerCase() === getKind(object).toLowerCase() && !isHookPod(object));
+
+/** An init container that restarts is a sidecar, which runs as long as its pod. */
+const listContainers = (pod: Tree): readonly Tree[] => [
+  ...getItems(get(pod, 'containers')),
+  ...getItems(get(pod, 'initContainers')).filter((container) => getText(get(container, 'restartPolicy')) === 'Always'),
+];
 
 export function findPod(object: Tree): Tree | undefined {
   const spec = get(object, 'spec', 'jobTemplate', 'spec') ?? get(object, 'spec');
@@ -81,12 +91,7 @@ function findWorkloads(files: readonly ParsedFile[], isAnyKind: boolean): Worklo
       if (!isAnyKind && (findWorkloadKind(tree) === undefined || isRevision(tree))) continue;
       pods.add(pod);
       const name = toName(getText(get(tree, 'metadata', 'name'))) ?? 'workload';
-      const containers = takeWithinLimit(
-        parsed,
-        getItems(get(pod, 'containers')),
-        MAX_CONTAINERS,
-        'containers in a pod',
-      );
+      const containers = takeWithinLimit(parsed, listContainers(pod), MAX_CONTAINERS, 'containers in a pod');
       if (workloads.push({ file: parsed.name, line: tree.line, name, kind, pod, containers }) >= MAX_ITEMS)
         return workloads;
     }

@@ -39,7 +39,9 @@ const SERVERS: { readonly [server: string]: readonly string[] } = {
   ],
 };
 
-const WORKER_PROGRAM = /(^|[_-])(worker|consumer|sidekiq|celery)(\.\w+)?$/;
+/** A script that is named after its work, or what starts an application in one of the usual languages. */
+const WORKER_PROGRAM =
+  /(^|[_-])(workers?|consumer?|sidekiq|celery|queue|jobs?)(\.\w+)?$|^(bundle|ruby|rails|rake|python[\d.]*|node|npm|dotnet|php)$/;
 
 /** Words that only say how a team has built a server's image. */
 const PACKAGING =

@@ -300,7 +300,8 @@ export function createCellReader(
       if (eventType === 'nothing' && hasTime && isErrorColumn(getHeader('error')) && hasError(text('error', row)))
         return 'failed';
       if (eventType === 'done' || eventType === 'failed') return eventType;
-      if (!hasTime && eventType === undefined && !isEmptyCell(value)) report.doubt(row.line);
+      const isUnknown = eventType === undefined && !isEmptyCell(value);
+      if (!hasTime && (isUnknown || /^stalled$/i.test(value))) report.doubt(row.line);
       return undefined;
     },
   };

@@ -183,5 +183,6 @@ export const noSpareCapacity: DistributionFailure = {
 
 function describeShortage({ fault, peak, workerCount, missingCount }: Shortage): string {
   const remaining = workerCount === 1 ? 'none' : `only ${workerCount - missingCount} of ${workerCount}`;
-  return `${describeLoad(peak)}. ${capitalize(fault.text)} left ${remaining} for a time.`;
+  const others = missingCount > 1 ? `, with ${missingCount - 1} more out of action,` : '';
+  return `${describeLoad(peak)}. ${capitalize(fault.text)}${others} left ${remaining}.`;
 }

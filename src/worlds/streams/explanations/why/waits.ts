@@ -134,14 +134,11 @@ export function explainWait(append: Append, run: StreamsHistory): StreamsReason 
     return findBacklogCauses(append, run);
   };
   const { present, past, faults } = getCauses();
+  const unsaid = obstacles.filter(({ text }) => ![state, delay].some((step) => step?.text.includes(text)));
   return {
     kind: 'wait',
     question: `Why does record ${itemId} wait?`,
-    sentences: afterFaults(
-      [past, joinSentences(...obstacles.filter(({ text }) => !state?.text.includes(text)), delay, ...present), state],
-      faults,
-      run,
-    ),
+    sentences: afterFaults([past, joinSentences(...unsaid, delay, ...present), state], faults, run),
   };
 }
 

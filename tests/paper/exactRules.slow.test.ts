@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { getDesiredWorkers } from '#worlds/load-balancing/model/protocol/autoscaler.ts';
-import { allowsRequest, CLOSED, recordOutcome } from '#worlds/load-balancing/model/protocol/breaker.ts';
+import { allowsRequest, CLOSED, recordOutcome } from '#worlds/common/model/breaker.ts';
 import type { Breaker } from '#worlds/load-balancing/model/protocol/dispatcher.ts';
 import { backoffDelayMs } from '#worlds/work-queue/model/protocol/retries/exponential.ts';
 import { DistributionRun, set, uploads } from '../support/distribution.ts';

@@ -14,6 +14,7 @@ import {
 } from '#engine/simulation/scenarios/parameterBuilder.ts';
 import type { ParameterDescription } from '#engine/simulation/scenarios/types.ts';
 import { arrivalParameters } from '../../common/model/arrivalParameters.ts';
+import { backoffParameters } from '../../common/model/backoffParameters.ts';
 import { gracePeriodParameter } from '../../common/model/plannedStop.ts';
 import { toServiceChoices } from '../../common/model/services.ts';
 import { policies } from './protocol/policies/index.ts';
@@ -193,15 +194,7 @@ const definitions = [
       min: 1,
       max: 10,
     }),
-    backoffBaseMs: ms('Backoff base', 'The first delay is this time multiplied by the backoff factor.', 0, {
-      step: 100,
-      words: { 0: 'no delay' },
-    }),
-    backoffFactor: factor('Backoff factor', 'Each delay is this many times as long as the one before.', 2),
-    jitter: choice('Jitter', 'Makes the delays random, so that clients don’t all retry at the same time.', {
-      none: ['None', 'Every client waits the full time.'],
-      full: ['Full', 'A random time between zero and the full delay.'],
-    }),
+    ...backoffParameters,
     retryBudget: probability('Retry budget', 'Limits the clients’ retries to this share of their answered jobs.', 0, {
       words: { 0: 'none' },
       isZeroUnlimited: true,

@@ -1,25 +1,8 @@
 import { createAddress } from '#engine/simulation/kernel/addresses.ts';
 import { msToMicros } from '#engine/simulation/kernel/time.ts';
+import { CLOSED, recordOutcome } from '../../../common/model/breaker.ts';
 import type { Params } from '../parameters.ts';
-import type { Breaker, Breakers, DispatcherEffect } from './dispatcher.ts';
-
-export const CLOSED: Breaker = { is: 'closed', failures: 0 };
-
-export const allowsRequest = (breaker: Breaker = CLOSED): boolean =>
-  breaker.is === 'closed' || (breaker.is === 'halfOpen' && breaker.test === undefined);
-
-/** The breaker after the outcome of a job. A half-open breaker counts only its test job. */
-export function recordOutcome(
-  breaker: Breaker,
-  copyId: number,
-  isDone: boolean,
-  { breakerFailures }: Pick<Params, 'breakerFailures'>,
-): Breaker {
-  if (breaker.is === 'open' || (breaker.is === 'halfOpen' && breaker.test !== copyId)) return breaker;
-  if (isDone) return CLOSED;
-  const failures = breaker.is === 'closed' ? breaker.failures + 1 : Number.POSITIVE_INFINITY;
-  return failures >= breakerFailures ? { is: 'open' } : { is: 'closed', failures };
-}
+import type { Breakers, DispatcherEffect } from './dispatcher.ts';
 
 export const halfOpenTimer = (worker: number, afterMs: number): DispatcherEffect => ({
   kind: 'startTimer',

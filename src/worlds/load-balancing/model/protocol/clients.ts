@@ -3,7 +3,9 @@ import type { Params } from '../parameters.ts';
 import type { ClientFact } from './facts.ts';
 import type { Job } from './job.ts';
 import type { ClientToDispatcher, DispatcherToClient, SubmitCommand, WorkerToClient } from './messages.ts';
-import { MAX_RETRY_TOKENS } from './retries.ts';
+
+/** The retry budget is a token bucket of this size. It starts full. */
+export const MAX_RETRY_TOKENS = 2;
 
 export type ClientsSpec = {
   data: ClientsData;

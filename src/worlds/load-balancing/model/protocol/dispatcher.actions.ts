@@ -33,7 +33,7 @@ import { recordCheck } from './health.ts';
 import { getCopyId, type JobCopy, toCopyId, toJobCopy } from './job.ts';
 import { replaceWorker } from './routing.actions.ts';
 import { ADMIT } from './rules.ts';
-import { parseTimerId } from './timers.ts';
+import { parseTimerId } from '../../../common/model/timers.ts';
 
 /** How many of each worker's latest outcomes a learner's rule sees. */
 const MAX_OUTCOMES = 10;

@@ -2,6 +2,7 @@ import { emptyDeque, type PersistentDeque } from '#engine/simulation/kernel/pers
 import { emptyMap, type PersistentMap } from '#engine/simulation/kernel/persistentMap.ts';
 import type { Micros } from '#engine/simulation/kernel/types.ts';
 import type { BaseEvent, EffectOf, ResultOf } from '#engine/simulation/machines/typedMachine.ts';
+import type { Breaker } from '../../../common/model/breaker.ts';
 import type { Params } from '../parameters.ts';
 import type { Recommendation } from './autoscaler.ts';
 import type { DispatcherFact } from './facts.ts';
@@ -16,17 +17,6 @@ import type {
   WorkerToClient,
   WorkerToDispatcher,
 } from './messages.ts';
-
-/**
- * The circuit breaker of one worker. An open breaker lets no job through. After a while it is half open, and lets one test
- * job through. The stage draws it as a gate, which is shut while the breaker is open.
- */
-export type Breaker =
-  /** `failures` counts consecutive failures. */
-  | { readonly is: 'closed'; readonly failures: number }
-  | { readonly is: 'open' }
-  /** `test` is the copy id of the test job, once it was sent. */
-  | { readonly is: 'halfOpen'; readonly test?: number };
 
 /** By worker. A missing breaker is closed and has no failures. */
 export type Breakers = PersistentMap<number, Breaker>;

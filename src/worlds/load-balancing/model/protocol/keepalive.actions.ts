@@ -11,7 +11,7 @@ import type {
 import { admitAndDispatch, prependEffects, releaseSlot } from './dispatching.ts';
 import type { SlotFreed } from './facts.ts';
 import { toJobCopy } from './job.ts';
-import { parseTimerId } from './timers.ts';
+import { parseTimerId } from '../../../common/model/timers.ts';
 
 /*
  * How the dispatcher frees the slot of a job whose reply will never come. It doesn't know whether the job was done, so it

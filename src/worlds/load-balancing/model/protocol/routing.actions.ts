@@ -10,7 +10,7 @@ import type {
   DispatcherSpec,
 } from './dispatcher.ts';
 import { admitAndDispatch, isDeregistered, prependEffects, releaseSlot } from './dispatching.ts';
-import { parseTimerId } from './timers.ts';
+import { parseTimerId } from '../../../common/model/timers.ts';
 
 /*
  * How the dispatcher's routing follows planned stops. Kubernetes updates the endpoints at the same time as it shuts the pod

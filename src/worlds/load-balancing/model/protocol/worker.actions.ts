@@ -7,7 +7,7 @@ import { CLIENTS, DISPATCHER, getWorkerNumber, RESULTS } from './addresses.ts';
 import { type Job, toCopyId } from './job.ts';
 import { getPolicy } from './policies/index.ts';
 import { CHOOSE_WORKER } from './rules.ts';
-import { parseTimerId } from './timers.ts';
+import { parseTimerId } from '../../../common/model/timers.ts';
 import { NEW_WORKER, type WorkerData, type WorkerSpec } from './worker.ts';
 
 type Event = BaseEvent<WorkerSpec>;

@@ -1,11 +1,15 @@
 import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { Env, Micros } from '#engine/simulation/kernel/types.ts';
-import type { Params } from '../parameters.ts';
 
 const MAX_BACKOFF_MS = 60_000;
 
-/** The retry budget is a token bucket of this size. It starts full. */
-export const MAX_RETRY_TOKENS = 2;
+type Params = Readonly<{
+  maxAttempts: number;
+  retryBudget: number;
+  backoffBaseMs: number;
+  backoffFactor: number;
+  jitter: 'none' | 'full';
+}>;
 
 export type RetryDecision =
   { readonly do: 'retry'; readonly afterMicros: Micros } | { readonly do: 'giveUp'; readonly isOverBudget?: true };

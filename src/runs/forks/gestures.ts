@@ -1,5 +1,5 @@
 import type { Micros, Parameters } from '#engine/simulation/kernel/types.ts';
-import { getCommands } from '#engine/simulation/scenarios/commands.ts';
+import { getCommands, isRemedy } from '#engine/simulation/scenarios/commands.ts';
 import { type FixOption, type FixRow, readOption, setsRow } from '#engine/simulation/scenarios/fixRows.ts';
 import { isNetworkRecovery, isRecoveryOf } from '#engine/simulation/scenarios/recoveries.ts';
 import { type PlaygroundSlider, SAME_CHANGE_MS } from '#engine/simulation/scenarios/sliders.ts';
@@ -132,7 +132,7 @@ function readSetting(run: Run, entry: ScenarioEntry, before: Parameters, after: 
 function isRepair({ world }: Run, entry: ScenarioEntry): boolean {
   const commands = getCommands(world);
   return (
-    entry.do === 'redrive' ||
+    isRemedy(entry, world) ||
     isNetworkRecovery(entry) ||
     commands.some((fault) => isRecoveryOf(fault.do, entry, commands))
   );

@@ -14,7 +14,6 @@ import { findFailure } from '../stories/failure.ts';
 import { getFigureTitle } from '../stories/figurePhrases.ts';
 import { isLevel } from '../stories/harms.ts';
 import { getFixText } from '../stories/help.ts';
-import { getSystemSentence } from '../stories/plainWords.ts';
 import type { Chart } from '../stories/story.ts';
 import { type AlertState, listAlertStates } from './alertStates.ts';
 import type { IncidentRun } from './incidentRun.ts';
@@ -110,7 +109,7 @@ export function playIncident({ incidentId, seed }: Deal): PlayedIncident {
   const explained = run.playground.outcomes.find(({ id }) => id === incident.explainedOutcomeId) ?? outcome;
   const match = findFailure(replays, explained, findCause(replays, explained))?.match;
   return {
-    system: incident.briefing ?? getSystemSentence(run, []),
+    system: incident.briefing ?? run.playground.system,
     scenario: run.scenario,
     times,
     alertMicros,

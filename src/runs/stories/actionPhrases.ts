@@ -2,6 +2,7 @@ import { group } from 'd3-array';
 import { formatMoment } from '#common/format/clock.ts';
 import { formatMs } from '#common/format/duration.ts';
 import { capitalize, formatList, uncapitalize } from '#common/utils/text.ts';
+import type { ActionPhrases } from '#engine/narration/actionPhrases.ts';
 import { formatProcesses, timeLink } from '#engine/narration/wording.ts';
 import { getCutOffAddresses } from '#engine/simulation/kernel/partitionSides.ts';
 import { msToMicros } from '#engine/simulation/kernel/time.ts';
@@ -11,15 +12,14 @@ import { formatCommand, formatTarget } from '#engine/simulation/scenarios/format
 import { formatParameterValue } from '#engine/simulation/scenarios/formatParameter.ts';
 import { getJobNoun } from '#engine/simulation/scenarios/names.ts';
 import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
+import { getExplanations } from '#worlds/registry/explanations.ts';
 import type { Action } from './actions.ts';
 import type { Replays } from './replays.ts';
 
 /* A story says what happened to the system, and not who did it. */
 
-/** An action as the subject of a sentence, "killing the leader", and as an event, "server 2, the leader, crashed". A headline may need a plainer event. */
-type Phrases = readonly [subject: string, event: string, plainEvent?: string];
-
-const COMMANDS: { readonly [verb: string]: Phrases } = {
+/** The commands that several worlds have. A world's own are in its `commandPhrases`. */
+const COMMANDS: { readonly [verb: string]: ActionPhrases } = {
   crash: ['killing {target}', '{process} crashed'],
   restart: ['restarting {target}', '{process} restarted'],
   stop: ['shutting down {target}', '{process} shut down'],
@@ -45,8 +45,6 @@ const COMMANDS: { readonly [verb: string]: Phrases } = {
   drop: ['losing {message}', 'the network lost {message}'],
   awaitedDrop: ['losing {message}', 'the network was set to lose {message}', 'the network lost {message}'],
   delay: ['delaying {message}', '{message} was delayed'],
-  outage: ['the outage', 'the photo store went down'],
-  recover: ['ending the outage', 'the photo store came back'],
   redrive: ['the redrive', 'the dead letters went back to the queue'],
   redriveOne: ['the redrive of job {item}', 'job {item} went from the dead-letter queue back to the queue'],
   redriveSlowly: ['the redrive', 'the dead letters began to go back to the queue'],
@@ -70,7 +68,7 @@ function findSettingPhrases(
   { parameter, value }: ScenarioEntry,
   { before }: Action,
   noun: string,
-): Phrases | undefined {
+): ActionPhrases | undefined {
   if (parameter === 'poisonMended' && value === true) return ['fixing the bug', 'the bug was fixed'];
   if (parameter !== 'brokenWorkers' && parameter !== 'poisonItems') return undefined;
   const name = (kind: string, ids: readonly number[]) => `${kind}${ids.length > 1 ? 's' : ''} ${formatList(ids)}`;
@@ -90,7 +88,7 @@ function findSettingPhrases(
   return [`repairing ${name('worker', removed)}`, `${name('worker', removed)} recovered`];
 }
 
-function getSettingPhrases(replays: Replays, action: Action, entry: ScenarioEntry): Phrases {
+function getSettingPhrases(replays: Replays, action: Action, entry: ScenarioEntry): ActionPhrases {
   const { world } = replays.run;
   const { row, option, replaced, slider, value, before, isBrief } = action;
   if (row && option && isSwitch(row) && !option.isUnlisted)
@@ -145,11 +143,12 @@ function resolveSides(sides: readonly (readonly string[])[], view: WorldView, le
   return named.map((side) => side.flatMap((member) => (member === 'rest' ? rest : member)));
 }
 
-function getPhrases(replays: Replays, action: Action): Phrases {
+function getPhrases(replays: Replays, action: Action): ActionPhrases {
   const { world } = replays.run;
   const entry = action.entries.at(-1)!;
   if (entry.do === 'set') return getSettingPhrases(replays, action, entry);
-  const templates = COMMANDS[getVerb(entry, action)];
+  const verb = getVerb(entry, action);
+  const templates = getExplanations(world.id).commandPhrases?.[verb] ?? COMMANDS[verb];
   if (templates === undefined)
     return [`“${formatCommand(entry, world)}”`, `“${formatCommand(entry, world)}” took place`];
   const address = findTarget(replays, action);

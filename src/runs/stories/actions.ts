@@ -1,4 +1,5 @@
 import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import { isRemedy } from '#engine/simulation/scenarios/commands.ts';
 import { liftsJobLimit } from '#engine/simulation/scenarios/jobLimit.ts';
 import { sortedJson } from '#engine/simulation/scenarios/json.ts';
 import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
@@ -9,7 +10,7 @@ import { isFault } from '../playback/takeover.ts';
 /**
  * One use of one control, by what it means for the system.
  * - A `fault` strains it, and so does switching a safeguard off.
- * - A `fix` chooses a safeguard or more instances than the run began with, or redrives the dead letters.
+ * - A `fix` chooses a safeguard or more instances than the run began with, or is a remedy, such as a redrive.
  * - A `repair` ends or lessens a fault.
  * - An `ordinary` one is what any healthy system meets, such as a read, or less load.
  */
@@ -74,7 +75,7 @@ function getKind({ scenario, world }: Run, gesture: Gesture, before: Parameters)
   const { kind, row, option, slider, value, entries } = gesture;
   if (row) return option?.improves ? 'fix' : 'fault';
   const last = entries.at(-1)!;
-  if (last.do === 'redrive') return 'fix';
+  if (isRemedy(last, world)) return 'fix';
   if (slider === undefined) return kind === 'fault' && last.do !== 'set' && !isFault(last, world) ? 'ordinary' : kind;
   const isBetterThan = (parameters: Parameters) =>
     slider.isCapacity || slider.isWorseIfLower

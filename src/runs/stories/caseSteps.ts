@@ -3,9 +3,10 @@ import { listCaseSteps } from '#engine/narration/caseSteps.ts';
 import type { Question } from '#engine/narration/why.ts';
 import { splitTimeLinks } from '#engine/narration/wording.ts';
 import { microsToMs } from '#engine/simulation/kernel/time.ts';
-import type { Micros } from '#engine/simulation/kernel/types.ts';
+import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { explain } from '../analysis/explain.ts';
+import { recordRunCached } from '../analysis/recordRunCached.ts';
 import { viewingToMicros } from '../playback/playground.ts';
 import type { Action } from './actions.ts';
 import { helps } from './effects.ts';
@@ -22,6 +23,9 @@ export type Case = {
   readonly askedMicros: Micros;
   /** The actions that its steps already tell. */
   readonly told: readonly Action[];
+  /** The processes and the settings that its steps cite. */
+  readonly addresses: readonly Address[];
+  readonly parameters: readonly string[];
 };
 
 /** How many cases are traced, to find one that the cause explains. */
@@ -49,12 +53,12 @@ export function askWhy(
   replays: Replays,
   subject: Pick<Question, 'about' | 'meter'>,
   askedMicros: Micros,
-  { script } = replays.actual,
+  replay = replays.actual,
 ): Case {
   const { run, actions } = replays;
   const { world, playground } = run;
   const { meter } = subject;
-  const scenario = { ...run.scenario, script };
+  const scenario = { ...run.scenario, script: replay.script };
   const question = { ...subject, atMicros: askedMicros, knownMicros: askedMicros, prefersLatest: true };
   const [answer] = explain(scenario, world, question);
   const traced = listCaseSteps(answer, playground.fixes);
@@ -66,11 +70,14 @@ export function askWhy(
     atMicros === traced.at(-1)!.atMicros && askedMicros - atMicros <= viewingToMicros(scenario, SETTLE_MS);
   const timed = traced.map((step) => (isLast(step.atMicros) ? { ...step, atMicros: askedMicros } : step));
   const steps = toStorySteps(timed, { scenario, endMicros: askedMicros });
+  const citedIds = new Set(traced.flatMap(({ entryIds }) => entryIds));
   return {
     question: meter && meter.kind !== 'case' ? undefined : answer?.question,
     steps,
     askedMicros,
     told: actions.filter(isTold),
+    addresses: recordRunCached(replays.toScenario(askedMicros, replay), world).entries.flatMap(({ id, address }) => (citedIds.has(id) ? address : [])),
+    parameters: (answer?.steps ?? []).flatMap(({ settings = [] }) => settings.map(({ parameter }) => parameter)),
   };
 }
 

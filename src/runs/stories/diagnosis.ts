@@ -85,7 +85,7 @@ function toDiagnosis(replays: Replays, outcome: Outcome, failure: FailureFinding
     isOnlyPresent: false,
     harm: applyTerms(
       world,
-      `${capitalize(tellHarm(replays, outcome, replays.measure(outcome, replays.actual).amount))}.`,
+      `${capitalize(tellHarm(outcome, replays.measure(outcome, replays.actual).amount))}.`,
     ),
     cause: applyTerms(world, match.cause),
     explanation: applyTerms(world, match.explanation),

@@ -17,7 +17,6 @@ import { type Findings, investigate, isFailover, isMitigated } from './findings.
 import { isLevel } from './harms.ts';
 import { describeHelp } from './help.ts';
 import { listHiddenParts } from './parts.ts';
-import { getSystemSentence } from './plainWords.ts';
 import { Replays } from './replays.ts';
 import { planSecondAct } from './secondAct.ts';
 import { listSteps } from './steps.ts';
@@ -86,12 +85,7 @@ export function tellStory(replays: Replays, findings: Findings): Story {
       steps: secondAct.steps.map(rewordStep),
     },
     still: findStill(replays, findings, steps, example),
-    hiddenParts: listHiddenParts(world, [
-      headline,
-      detail,
-      why,
-      ...[...steps, ...(secondAct?.steps ?? [])].map(({ text }) => text),
-    ]),
+    hiddenParts: listHiddenParts(replays, findings, example),
     question: getQuestion(replays, findings, example),
     steps: steps.map(rewordStep),
     comparison: {
@@ -117,7 +111,8 @@ function describeSystem(replays: Replays, findings: Findings): string {
   const { playground, scenario } = replays.run;
   const blamed: readonly Action[] = findings.kind === 'survival' ? findings.faults : findings.cause.actions;
   const kinds = blamed.flatMap((action) => listHitKinds(replays, action));
-  return playground.matchesSummary(scenario.parameters) ? getSystemSentence(replays.run, kinds) : '';
+  if (!playground.matchesSummary(scenario.parameters)) return '';
+  return kinds.map((kind) => playground.systemByKind?.[kind]).find(Boolean) ?? playground.system;
 }
 
 function traceExample(replays: Replays, findings: Findings): Case | undefined {

@@ -14,7 +14,6 @@ import type { Action } from './actions.ts';
 import type { CauseFindings } from './causes.ts';
 import { type FixEffect, helps, judgeFix, removesMost } from './effects.ts';
 import { isLevel, isTrouble, respondsToCapacity } from './harms.ts';
-import { findHarmWords } from './plainWords.ts';
 import type { Replay, Replays } from './replays.ts';
 
 /** A standard fix from the start. `replay` is the run with it. */
@@ -169,7 +168,7 @@ function listHarmsIn(replays: Replays, outcome: Outcome, replay: Replay) {
   const { amount, end, peakMicros } = replays.measure(outcome, replay);
   const summary = replays.summarize(end < amount ? peakMicros : replays.endMicros, replay);
   const harms = getHarms(summary.world, summary.scenario);
-  const { harmIds = [outcome.id] } = findHarmWords(replays.run, outcome) ?? {};
+  const { harmIds = [outcome.id] } = outcome.words ?? {};
   return harmIds.flatMap((id) => {
     const harm = harms.find((candidate) => candidate.id === id);
     if (harm === undefined) return [];

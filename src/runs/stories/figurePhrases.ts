@@ -6,7 +6,6 @@ import type { Difference } from '../forks/comparison.ts';
 import { describeFigure, getOutcomeName } from '../playback/scoreboard.ts';
 import type { FixEffect } from './effects.ts';
 import { isHarm, isLevel } from './harms.ts';
-import { findHarmWords } from './plainWords.ts';
 import type { Replays } from './replays.ts';
 
 /** A figure at one moment: "3 duplicates", "no duplicates", "a wait of 3 s". */
@@ -21,8 +20,8 @@ export function describeHarm(outcome: Outcome, amount: number): string {
 }
 
 /** A harm as an event, in everyday words: "11 jobs were lost", or if it `isSmall`, "only 2 jobs were lost". */
-export function tellHarm({ run }: Pick<Replays, 'run'>, outcome: Outcome, amount: number, isSmall = false): string {
-  const words = findHarmWords(run, outcome);
+export function tellHarm(outcome: Outcome, amount: number, isSmall = false): string {
+  const { words } = outcome;
   if (words === undefined) return `the run had ${describeHarm(outcome, amount)}`;
   const { event, none, one, noun = 'job' } = words;
   if (amount === 0 && none) return none;

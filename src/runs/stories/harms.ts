@@ -2,7 +2,6 @@ import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { Micros } from '#engine/simulation/kernel/types.ts';
 import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { isFelt, WEIGHTS } from '../playback/scoreboard.ts';
-import { findHarmWords } from './plainWords.ts';
 import type { LookAhead, Replay, Replays } from './replays.ts';
 
 /** A meter's total or peak in one replay. */
@@ -36,8 +35,8 @@ export function getSeverity({ outcome: { kind, limit, step = 1 }, amount }: Meas
 }
 
 /** Whether a harm may only count the jobs of another once more, as the timeouts of lost jobs do. */
-export function isEcho({ run }: Replays, { outcome, amount }: MeasuredHarm, others: readonly MeasuredHarm[]): boolean {
-  const source = others.find((other) => other.outcome.id === findHarmWords(run, outcome)?.follows);
+export function isEcho({ outcome, amount }: MeasuredHarm, others: readonly MeasuredHarm[]): boolean {
+  const source = others.find((other) => other.outcome.id === outcome.words?.follows);
   return source !== undefined && amount <= source.amount;
 }
 

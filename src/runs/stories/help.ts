@@ -44,7 +44,7 @@ function describeFixes(replays: Replays, findings: Exclude<Findings, OutageFindi
   if (findings.kind === 'survival') return undefined;
   if (findings.kind === 'prevention') {
     const { outcome, amount, fixes, failure, cost } = findings;
-    const result = `Without that, ${tellHarm(replays, outcome, amount)}.`;
+    const result = `Without that, ${tellHarm(outcome, amount)}.`;
     return joinSentences(introduceApplied(replays, fixes, failure), result, describeCost(replays, cost));
   }
   const attempt = findings.attempts.find(helps);
@@ -101,7 +101,7 @@ function introduceApplied(replays: Replays, fixes: readonly Action[], failure: S
 function describeAttempt(replays: Replays, { outcome, failure }: HarmFindings, attempt: Attempt): string {
   const { action, horizon, evidence, cost } = attempt;
   const results = {
-    total: `Without that, ${tellHarm(replays, outcome, evidence.other)}.`,
+    total: `Without that, ${tellHarm(outcome, evidence.other)}.`,
     end: describeEnd(replays, evidence),
     ahead: describeLater(replays, attempt),
     repaired: describeLater(replays, attempt),
@@ -125,7 +125,7 @@ function describeResult(replays: Replays, cure: Cure): string {
   const { amount, end } = replays.measure(outcome, replay);
   const stillGrows = isLevel(outcome) && isTrouble(outcome, end) && end === amount;
   const isSmall = !stillGrows && horizon === 'total';
-  const result = `With that, ${tellHarm(replays, outcome, amount, isSmall)}`;
+  const result = `With that, ${tellHarm(outcome, amount, isSmall)}`;
   const isNormal = isLevel(outcome) && amount > 0 && !isTrouble(outcome, amount);
   if (horizon === 'total' && stillGrows) return `${result}, so it isn’t enough on its own.`;
   if (horizon === 'total') return `${result}${isNormal ? ', which is normal' : ''}.`;
@@ -135,8 +135,8 @@ function describeResult(replays: Replays, cure: Cure): string {
 
 const contrast = (replays: Replays, { outcome, amount, other }: Difference): string =>
   amount === 0
-    ? tellHarm(replays, outcome, 0)
-    : `${tellHarm(replays, outcome, amount)} instead of ${formatOutcome(outcome, other)}`;
+    ? tellHarm(outcome, 0)
+    : `${tellHarm(outcome, amount)} instead of ${formatOutcome(outcome, other)}`;
 
 const describeEnd = ({ isOngoing }: Replays, { outcome, amount, other }: Difference): string =>
   `The run ${isOngoing ? 'now has' : 'ends with'} ${describeAmount(outcome, amount)} instead of ${formatOutcome(outcome, other)}.`;
@@ -149,7 +149,7 @@ function describeLater(replays: Replays, effect: FixEffect): string {
 function describeCost(replays: Replays, cost: Difference | undefined): string | undefined {
   if (cost === undefined) return undefined;
   const { outcome, amount, other } = cost;
-  return `The cost: ${tellHarm(replays, outcome, amount)}${other > 0 ? ` instead of ${formatOutcome(outcome, other)}` : ''}.`;
+  return `The cost: ${tellHarm(outcome, amount)}${other > 0 ? ` instead of ${formatOutcome(outcome, other)}` : ''}.`;
 }
 
 /** Idempotency removes duplicates whatever their cause, so it's named even if another fix comes first. */
@@ -173,7 +173,7 @@ function describeWithoutCure(replays: Replays, { outcome, failure }: HarmFinding
 function describeFalseCure(replays: Replays, outcome: Outcome, { fix, evidence }: Cure): string {
   const { name, phrase = name } = getFixText(replays, fix.id);
   const { movedTo } = evidence;
-  const instead = movedTo && `then ${tellHarm(replays, movedTo.outcome, movedTo.amount)} instead`;
+  const instead = movedTo && `then ${tellHarm(movedTo.outcome, movedTo.amount)} instead`;
   const result =
     movedTo?.outcome.kind === 'done'
       ? 'then the work stopped'

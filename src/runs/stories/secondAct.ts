@@ -41,7 +41,7 @@ export function planSecondAct(replays: Replays, findings: Findings): SecondAct |
   const { amount, end } = readAt(replay, ahead, lastMicros);
   const isSmaller = amount < readAt(actual, actualAhead, lastMicros).amount;
   const result =
-    horizon === 'end' ? `the run had ${describeAmount(outcome, end)}` : tellHarm(replays, outcome, amount, isSmaller);
+    horizon === 'end' ? `the run had ${describeAmount(outcome, end)}` : tellHarm(outcome, amount, isSmaller);
   const faultEnd = `${capitalize(timeLink({ atMicros: endMicros }))}, we end the fault in both runs.`;
   const ending = `By the end, ${timeLink({ atMicros: lastMicros })}, ${result}.`;
   const moments: Moment[] = [

@@ -9,7 +9,7 @@ import { listWorkOutcomes, type Stoppage } from './stoppage.ts';
 
 const MAX_NAMED_MOVES = 4;
 
-const tellWork = (replays: Replays, count: number): string => tellHarm(replays, listWorkOutcomes(replays)[0]!, count);
+const tellWork = (replays: Replays, count: number): string => tellHarm(listWorkOutcomes(replays)[0]!, count);
 
 /** "no jobs were done after 12 s". It says "after that" if the last job came before the `cause`. */
 export function tellStoppage(replays: Replays, { sinceMicros }: Stoppage, cause?: Action): string {

@@ -38,7 +38,7 @@ export function selectSubject(replays: Replays, askedId: string | undefined) {
     .map((outcome) => ({ outcome, amount: replays.measure(outcome, replays.actual).amount }));
   function weigh(harm: MeasuredHarm): number {
     if (isAsked(harm.outcome)) return Number.MAX_VALUE;
-    return isEcho(replays, harm, measured) ? 0 : getSeverity(harm) * getInterest(replays, harm.outcome);
+    return isEcho(harm, measured) ? 0 : getSeverity(harm) * getInterest(replays, harm.outcome);
   }
   const harms = measured
     .filter(({ outcome, amount }) => isTrouble(outcome, amount))

@@ -93,7 +93,7 @@ function summarizeHarm(replays: Replays, findings: HarmFindings): Summary {
     };
   }
   const isLimited = isMitigated(findings);
-  const emphasis = tellHarm(replays, outcome, amount, isLimited);
+  const emphasis = tellHarm(outcome, amount, isLimited);
   return {
     headline: isLimited
       ? writeHeadline(replays, cause.actions, 'but', `thanks to a fix, ${emphasis}`)
@@ -143,7 +143,7 @@ function describeBaseline(replays: Replays, { outcome, cause }: HarmFindings): s
   const { amount } = replays.measure(outcome, cause.replay);
   const without = cause.kind === 'setup' ? nameActions(replays, cause.replay.omitted) : 'that';
   return isTrouble(outcome, amount)
-    ? `Even in a replay without ${without}, ${tellHarm(replays, outcome, amount)}.`
+    ? `Even in a replay without ${without}, ${tellHarm(outcome, amount)}.`
     : undefined;
 }
 
@@ -162,9 +162,9 @@ function describeOtherHarms(replays: Replays, findings: Findings, told: Measured
   // *What helps* tells the cost of the run's own fix.
   const cost = findings.kind === 'harm' ? findings.attempts.find(helps)?.cost : undefined;
   const others = otherHarms.filter((harm) => harm !== caused && harm.outcome !== cost?.outcome);
-  const tell = ({ outcome, amount }: MeasuredHarm) => tellHarm(replays, outcome, amount);
+  const tell = ({ outcome, amount }: MeasuredHarm) => tellHarm(outcome, amount);
   const rest = others
-    .filter((harm) => told === undefined || (isAsBad(harm, told) && !isEcho(replays, harm, [told])))
+    .filter((harm) => told === undefined || (isAsBad(harm, told) && !isEcho(harm, [told])))
     .map(tell);
   return joinSentences(
     caused && `Separately, ${events!.join(', ')}, and ${tell(caused)}.`,
@@ -174,7 +174,7 @@ function describeOtherHarms(replays: Replays, findings: Findings, told: Measured
 
 function summarizePrevention(replays: Replays, findings: PreventionFindings): Summary {
   const { outcome, cause, failure } = findings;
-  const emphasis = tellHarm(replays, outcome, 0);
+  const emphasis = tellHarm(outcome, 0);
   const explanation = failure?.match.explanation;
   return {
     headline: writeHeadline(replays, cause.actions, 'but', emphasis),

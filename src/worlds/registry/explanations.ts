@@ -1,5 +1,6 @@
 import type { Failure } from '#engine/failures/failure.ts';
 import type { FixTexts } from '#engine/failures/failureTexts.ts';
+import type { ActionPhrases } from '#engine/narration/actionPhrases.ts';
 import type { CaptionRule } from '#engine/narration/captionRule.ts';
 import type { FindDifferences } from '#engine/narration/comparison.ts';
 import type { RunHistory } from '#engine/narration/runHistory.ts';
@@ -23,6 +24,8 @@ type WorldExplanations = {
   readonly fixTexts: FixTexts;
   /** The fixes that no detector replays. A playground may have a control for one. */
   readonly procedures: FixTexts;
+  /** By verb, how a story tells the world's own commands. */
+  readonly commandPhrases?: { readonly [verb: string]: ActionPhrases };
   /** A noun phrase with a time link, for a change of a setting that stands for an event in an imported log. */
   describeScriptedChange?(change: KernelEntry<'parameterChanged'>, run: RunHistory): string | undefined;
   /** Describes how the two sides of a comparison decide differently. */

@@ -239,6 +239,9 @@ export function getCommands(world: World): readonly CommandDescription[] {
   return verbs;
 }
 
+export const isRemedy = (command: Command, world: World): boolean =>
+  world.commands.some((own) => own.do === command.do && own.isRemedy);
+
 /** What users call a command: "Kill". */
 export function getCommandLabel(command: Command, world: World): string {
   const description = getCommands(world).find(({ do: verb }) => verb === command.do);

@@ -158,6 +158,8 @@ export type CommandDescription = {
   readonly fields: readonly FieldDescription[];
   /** The process kinds whose node menu offers it. If absent, it is in no node menu. */
   readonly on?: readonly string[];
+  /** It deals with trouble that is there, as a redrive does, so it counts as a fix and never as a fault. */
+  readonly isRemedy?: true;
   /** Set if it begins a fault that can end. */
   readonly end?: FaultEnd;
 };

@@ -1,4 +1,5 @@
 import { capitalize, formatList, uncapitalize } from '#common/utils/text.ts';
+import { getCommandLabel, isRemedy } from '#engine/simulation/scenarios/commands.ts';
 import { isSwitch } from '#engine/simulation/scenarios/fixRows.ts';
 import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
 import { isNetworkRecovery } from '#engine/simulation/scenarios/recoveries.ts';
@@ -48,6 +49,7 @@ function getSubject({ row, option, slider, entries }: Gesture, world: World): Su
 function nameRepair(entry: ScenarioEntry, world: World): string {
   if (entry.do === 'set') return 'Your repair';
   if (entry.do === 'redrive') return 'The redrive';
+  if (isRemedy(entry, world)) return `“${getCommandLabel(entry, world)}”`;
   if (isNetworkRecovery(entry)) return 'Restoring the network';
   if (typeof entry.target !== 'string') return 'Ending the outage';
   const verb = { restart: 'Restarting', resume: 'Waking' }[entry.do] ?? 'Repairing';

@@ -6,6 +6,7 @@ import { microsToMs } from '#engine/simulation/kernel/time.ts';
 import type { Micros, TraceEntry, WorldTypes, WorldView } from '#engine/simulation/kernel/types.ts';
 import type { ProducerData } from '../model/producer.ts';
 import type { LeftoverCounter } from './leftovers.ts';
+import type { OutcomeWords } from './outcomeWords.ts';
 import type { PlaygroundMoment } from './playgroundMoment.ts';
 
 /** One figure by which a playground's run is judged. Each has a meter. */
@@ -48,6 +49,7 @@ export type Outcome<W extends WorldTypes = WorldTypes, MetricId extends string =
   readonly noun: string;
   /** The default is `noun` with an "s". */
   readonly plural?: string;
+  readonly words?: OutcomeWords;
   /** Replaces the metric's value. */
   read?(moment: PlaygroundMoment<W>): number;
   /** For a level whose meter holds its peak for a while: the level without that memory. */
@@ -60,6 +62,10 @@ export type Outcome<W extends WorldTypes = WorldTypes, MetricId extends string =
   findSubject?(recent: readonly TraceEntry<W>[], moment: PlaygroundMoment<W>): WhySubject | undefined;
 };
 
+/** A story needs words for whatever a client can feel. */
+export type SetupOutcome<W extends WorldTypes = WorldTypes, MetricId extends string = string> = Outcome<W, MetricId> &
+  ({ readonly kind: 'internal' } | { readonly words: OutcomeWords });
+
 /** Short enough for a meter, which has no room for minutes and seconds. */
 export const formatSeconds = (ms: number): string =>
   ms < 1_000 ? formatMs(ms) : `${Number((ms / 1_000).toFixed(ms < 100_000 ? 1 : 0))} s`;
@@ -68,10 +74,10 @@ export const formatOutcome = ({ unit, format }: Pick<Outcome, 'unit' | 'format'>
   (format ?? (unit === 'ms' ? formatSeconds : formatCount))(amount);
 
 /** A set-up's own outcomes, and a rare one for each other harm that a link, a scenario or a tool can cause. */
-export const withRareHarms = <W extends WorldTypes, Id extends string>(
-  own: readonly Outcome<W, Id>[],
-  harms: readonly Outcome<W, Id>[],
-): readonly Outcome<W, Id>[] => [
+export const withRareHarms = <Column extends Pick<Outcome, 'id' | 'isRare'>>(
+  own: readonly Column[],
+  harms: readonly Column[],
+): readonly Column[] => [
   ...own,
   ...harms.filter((harm) => !own.some(({ id }) => id === harm.id)).map((harm) => ({ ...harm, isRare: true as const })),
 ];
@@ -101,8 +107,8 @@ export const LEADERS = {
 } as const;
 
 /** A total that reads as "3 jobs lost". Within a sentence, it reads as "3 lost jobs", unless it has another `name`. */
-export const total = <Id extends string>(
-  kind: Outcome['kind'],
+export const total = <Kind extends Outcome['kind'], Id extends string>(
+  kind: Kind,
   id: Id,
   label: string,
   noun: string,

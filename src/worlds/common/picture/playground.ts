@@ -9,7 +9,7 @@ import type { Setup } from './setup.ts';
 export type { PlaygroundMoment };
 
 /** All that the page needs to open a run as a playground. */
-export type Playground = PlaygroundBase & Setup;
+export type Playground = PlaygroundBase & Omit<Setup, 'outcomes'> & { readonly outcomes: readonly Outcome[] };
 
 /** What a world's set-ups share. `Kind` is a type parameter of its own, so that one world's playground fits the general type. */
 export type PlaygroundBase<
@@ -25,11 +25,23 @@ export type PlaygroundBase<
   readonly harmRules: Pick<HarmRules, 'harms' | 'faultCommands' | 'getJobId'>;
   /** The kinds of process that stand for the outside world. Only Inspect and the menu apply to them. */
   readonly externalKinds: readonly Kind[];
+  /** By kind of process: a story's `system` if it blames a part that the setup's sentence doesn't introduce. */
+  readonly systemByKind?: { readonly [kind: string]: string };
+  /** By their name in the layout, the parts that a story's picture has only if the story involves one of these things. */
+  readonly optionalParts?: { readonly [name: string]: Involvement<Kind, MetricId> };
   /** The kinds of process whose jobs a click lists, and what such a process holds. */
   readonly queues?: {
     readonly kinds: readonly Kind[];
     list(address: Address, view: WorldView<W>): readonly JobLocation[];
   };
+};
+
+/** Kinds of process, verbs of commands, names of parameters and ids of outcomes. */
+export type Involvement<Kind extends string = string, MetricId extends string = string> = {
+  readonly kinds?: readonly Kind[];
+  readonly commands?: readonly string[];
+  readonly parameters?: readonly string[];
+  readonly outcomes?: readonly MetricId[];
 };
 
 /** Finds the case that *Why?* traces. It is called only for a total that has risen within `recent`. */

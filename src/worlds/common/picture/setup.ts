@@ -4,7 +4,7 @@ import type { PlaygroundId } from '#engine/simulation/scenarios/playgroundPreset
 import type { PlaygroundSlider } from '#engine/simulation/scenarios/sliders.ts';
 import type { StageAction } from '#engine/simulation/scenarios/types.ts';
 import type { Dare } from './dare.ts';
-import type { Outcome } from './outcome.ts';
+import type { SetupOutcome } from './outcome.ts';
 
 /** One of a world's playgrounds: the controls, meters and dares of a preset. */
 export type Setup<
@@ -15,6 +15,8 @@ export type Setup<
   readonly preset: PlaygroundId;
   /** What the system does, in one sentence of at most 70 characters. It's the status line until the first action. */
   readonly summary: string;
+  /** What the system is, for a story's reader who knows none of the field's terms. */
+  readonly system: string;
   /** Whether the summary is true of a run with these parameters, which a link or *Keep playing* can bring. */
   matchesSummary(parameters: W['params']): boolean;
   /** Whether *Keep playing* takes it for a scenario with these parameters. The first set-up takes the rest. */
@@ -27,7 +29,7 @@ export type Setup<
   readonly mainSliderId?: string;
   readonly fixes: readonly FixRow<W, Name>[];
   /** The scoreboard's columns. */
-  readonly outcomes: readonly Outcome<W, MetricId>[];
+  readonly outcomes: readonly SetupOutcome<W, MetricId>[];
   /** The moves of *What would help* that neither choose a fix nor end a fault. */
   listRemedies?(view: WorldView<W>): readonly { verb: string; object: string; commands: readonly Command[] }[];
   /** How far a trial looks ahead, in viewing time, if 30 s are too short for the slowest fix. */

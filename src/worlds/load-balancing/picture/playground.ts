@@ -72,6 +72,7 @@ const base: PlaygroundBase<Distribution, DistributionMetricId> = {
     failures: (recent, moment) => aboutTypical(recent, ['workFailed', 'connectionFailed'], moment),
   },
   harmRules,
+  optionalParts: { policy: { parameters: ['dispatchPolicy'] } },
   externalKinds: ['clients', 'results'],
 };
 

@@ -5,4 +5,10 @@ import { describeScriptedChange } from './failures/logEvidence.ts';
 import { procedures } from './failures/procedures.ts';
 import { reasons } from './why/index.ts';
 
-export const explanations = { captionRules, failures, fixTexts, procedures, reasons, describeScriptedChange };
+const commandPhrases = {
+  outage: ['the outage', 'the photo store went down'],
+  recover: ['ending the outage', 'the photo store came back'],
+} as const;
+
+export const explanations = {
+ commandPhrases, captionRules, failures, fixTexts, procedures, reasons, describeScriptedChange };

@@ -37,6 +37,7 @@ const stallButton: PlaygroundButton<Distribution> = {
 export const overload: Setup<Distribution, DistributionMetricId> = {
   preset: 'sandbox-overload',
   summary: 'Workers do jobs for clients, who give up if they wait too long.',
+  system: 'A load balancer passes jobs to workers, and clients won’t wait for long.',
   matchesSummary: ({ workers, clientTimeoutMs }) => workers > 0 && clientTimeoutMs > 0,
   suits: ({ openJobsLimit, maxAttempts, scaleEveryMs }) => openJobsLimit > 0 || maxAttempts !== 1 || scaleEveryMs > 0,
   buttons: [stallButton, findButton(distributionActions, 'kill-worker')],

@@ -75,6 +75,7 @@ export const unevenWorkers: Setup<Distribution, DistributionMetricId> = {
   preset: 'sandbox-uneven',
   mainSliderId: 'slow',
   summary: 'A load balancer spreads the incoming jobs over several workers.',
+  system: 'A load balancer shares the clients’ jobs among several workers.',
   matchesSummary: ({ workers }) => workers > 1,
   buttons: [findButton(distributionActions, 'kill-worker'), breakButton],
   sliders: [

@@ -1,5 +1,6 @@
+import { WORDS } from '../../../common/picture/outcomeWords.ts';
 import { type FixOption, fixSwitch } from '#engine/simulation/scenarios/fixRows.ts';
-import { LEADERS, type Outcome, total, withRareHarms } from '../../../common/picture/outcome.ts';
+import { LEADERS, type SetupOutcome, total, withRareHarms } from '../../../common/picture/outcome.ts';
 import { delaySlider, findButton, lossSlider } from '../../../common/picture/playgroundControls.ts';
 import type { Setup } from '../../../common/picture/setup.ts';
 import type { ReplicatedQueueMetricId } from '../../model/metrics/index.ts';
@@ -43,8 +44,8 @@ const longestTimeout: FixOption<ReplicatedQueue> = {
     linkMs > MAX_DELAY_MS && electionTimeoutMinMs <= LONGEST_TIMEOUT_MS / 2,
 };
 
-const confirmed: Outcome<ReplicatedQueue, ReplicatedQueueMetricId> = {
-  ...total('done', 'operationsOk', 'Confirmed', 'job', 'confirmed'),
+const confirmed: SetupOutcome<ReplicatedQueue, ReplicatedQueueMetricId> = {
+  ...total('done', 'operationsOk', 'Confirmed', 'job', 'confirmed'), words: WORDS.answered,
   adapt: ({ workload }) =>
     workload === 'jobs'
       ? undefined
@@ -54,6 +55,7 @@ const confirmed: Outcome<ReplicatedQueue, ReplicatedQueueMetricId> = {
 export const elections: Setup<ReplicatedQueue, ReplicatedQueueMetricId> = {
   preset: 'sandbox-raft',
   summary: 'The servers elect a leader, which copies its log to the others.',
+  system: 'Several servers keep the same data, and elect one leader to take the clients’ requests.',
   matchesSummary: ({ servers }) => servers > 1,
   buttons: [findButton(replicatedQueueActions, 'kill-leader')],
   sliders: [

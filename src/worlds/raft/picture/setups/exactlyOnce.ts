@@ -1,3 +1,4 @@
+import { WORDS } from '../../../common/picture/outcomeWords.ts';
 import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
 import { fixSwitch } from '#engine/simulation/scenarios/fixRows.ts';
 import { total, withRareHarms } from '../../../common/picture/outcome.ts';
@@ -26,6 +27,7 @@ export const exactlyOnce: Setup<ReplicatedQueue, ReplicatedQueueMetricId> = {
   preset: 'sandbox-exactly-once',
   mainSliderId: 'loss',
   summary: 'A client sends jobs to the servers, and each job should run only once.',
+  system: 'A client sends jobs to a group of servers, and a worker should do each job once.',
   matchesSummary: ({ clients, workers, workload }) => clients === 1 && workers > 0 && workload === 'jobs',
   suits: ({ workers }) => workers > 0,
   buttons: [findButton(replicatedQueueActions, 'lose-request'), loseReplyButton],
@@ -73,12 +75,13 @@ export const exactlyOnce: Setup<ReplicatedQueue, ReplicatedQueueMetricId> = {
     }),
   ],
   outcomes: [
-    total('done', 'jobsDone', 'Done', 'job', 'done', 'finished job'),
+    { ...total('done', 'jobsDone', 'Done', 'job', 'done', 'finished job'), words: WORDS.done },
     clientWait,
     {
       id: 'jobsOpen',
       label: 'Unfinished',
       noun: 'unfinished job',
+words: WORDS.backlog,
       kind: 'waiting',
       limit: 4,
       getLimit: ({ workers }) => 2 * workers + 1,

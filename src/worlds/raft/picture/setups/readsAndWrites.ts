@@ -1,3 +1,4 @@
+import { WORDS } from '../../../common/picture/outcomeWords.ts';
 import { total, withRareHarms } from '../../../common/picture/outcome.ts';
 import { delaySlider, findButton, lossSlider } from '../../../common/picture/playgroundControls.ts';
 import type { Setup } from '../../../common/picture/setup.ts';
@@ -20,6 +21,7 @@ const MAX_DELAY_MS = 30;
 export const readsAndWrites: Setup<ReplicatedQueue, ReplicatedQueueMetricId> = {
   preset: 'sandbox-reads',
   summary: 'Clients read and write one value, and each server keeps a copy of it.',
+  system: 'Clients read and write one value, which several servers keep under one elected leader.',
   matchesSummary: ({ clients, workload }) => clients > 1 && workload === 'readsAndWrites',
   suits: ({ clients }) => clients >= 2,
   buttons: [findButton(replicatedQueueActions, 'kill-leader')],
@@ -72,13 +74,13 @@ export const readsAndWrites: Setup<ReplicatedQueue, ReplicatedQueueMetricId> = {
   ],
   outcomes: [
     {
-      ...total('done', 'answered:client-1', 'Client 1 OK', 'answer', 'given'),
+      ...total('done', 'answered:client-1', 'Client 1 OK', 'answer', 'given'), words: WORDS.answered,
       arrival: 'request',
       noun: 'answer for client 1',
       plural: 'answers for client 1',
     },
     {
-      ...total('done', 'answered:client-2', 'Client 2 OK', 'answer', 'given'),
+      ...total('done', 'answered:client-2', 'Client 2 OK', 'answer', 'given'), words: WORDS.answered,
       arrival: 'request',
       noun: 'answer for client 2',
       plural: 'answers for client 2',
@@ -91,6 +93,7 @@ export const readsAndWrites: Setup<ReplicatedQueue, ReplicatedQueueMetricId> = {
       limit: 0,
       step: 2,
       noun: 'read time',
+words: { event: 'the slowest read took {}', none: 'reads stayed fast', harmIds: ['operationLatencyP95Ms'] },
     },
     // A client that retries never gives up, so only its wait shows the harm.
     { ...clientWait, appliesTo: ({ delivery }) => delivery !== 'atMostOnce' },

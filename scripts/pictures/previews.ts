@@ -46,6 +46,7 @@ const WORLD_SUMMARIES: ByWorld<string> = {
   'replicated-queue': 'A Raft cluster elects a leader and replicates a log.',
   streams: 'A consumer group reads a partitioned log and commits its offsets.',
   'shared-state': 'A database is shared by apps that read and write at the same time.',
+  'web-app': 'One part of a web app fails, and the fault spreads to the others.',
 };
 
 /** The library's scenarios that get a preview page. */

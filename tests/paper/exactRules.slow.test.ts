@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { getDesiredWorkers } from '#worlds/load-balancing/model/protocol/autoscaler.ts';
 import { allowsRequest, type Breaker, CLOSED, recordOutcome } from '#worlds/common/model/breaker.ts';
+import { getDesiredWorkers } from '#worlds/load-balancing/model/protocol/autoscaler.ts';
 import { backoffDelayMs } from '#worlds/work-queue/model/protocol/retries/exponential.ts';
 import { DistributionRun, set, uploads } from '../support/distribution.ts';
 import { NO_DELAY, WorkQueueRun } from '../support/workQueue.ts';

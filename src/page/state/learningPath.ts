@@ -1,5 +1,5 @@
 import { sumBy } from '#common/utils/math.ts';
-import { getForWorld } from '#worlds/registry/ids.ts';
+import { getForWorld, isTaught, type TaughtWorldId } from '#worlds/registry/ids.ts';
 import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
 import { TOUR_OF_WORLD } from '#worlds/registry/tours.ts';
 import { workshops } from '#worlds/registry/workshops/workshops.prepared.ts';
@@ -16,35 +16,40 @@ const STEPS = ['tour', 'playground', 'workshop'] as const;
 
 export type LearningPath = ReturnType<ReturnType<typeof useLearningPaths>>;
 
+/** A world's setups, with this browser's solved dares. */
+function getPlaygroundStep(world: string, solvedIds: readonly string[]) {
+  const setups = getForWorld(PLAYGROUNDS, world).setups.map((setup) => ({
+    ...setup,
+    // The stored list may name dares that don't exist.
+    solvedCount: Math.min(DARES_PER_SETUP, solvedIds.filter((id) => id.startsWith(`${setup.preset}/`)).length),
+  }));
+  const solvedCount = sumBy(setups, (setup) => setup.solvedCount);
+  const dareCount = setups.length * DARES_PER_SETUP;
+  return {
+    href: to.play(setups[0]!.preset),
+    /** The first setup that has an unsolved dare. */
+    nextHref: to.play((setups.find((setup) => setup.solvedCount < DARES_PER_SETUP) ?? setups[0]!).preset),
+    isFinished: solvedCount === dareCount,
+    isBegun: solvedCount > 0,
+    setups,
+    solvedCount,
+    dareCount,
+  };
+}
+
 /** Returns a function that gives the three steps of a world, with this browser's progress in each. */
 export function useLearningPaths() {
   const places = useWorkshopPlaces(workshops);
   const solvedIds = useSolvedDares();
   const finishedTours = useFinishedTours();
-  return (world: string) => {
-    const { name } = getForWorld(TOUR_OF_WORLD, world);
+  return (world: TaughtWorldId) => {
+    const { name } = TOUR_OF_WORLD[world];
     const isTourFinished = finishedTours.includes(name);
     const workshop = workshops.find((candidate) => candidate.world === world)!;
     const place = places[workshop.lesson];
-    const setups = getForWorld(PLAYGROUNDS, world).setups.map((setup) => ({
-      ...setup,
-      // The stored list may name dares that don't exist.
-      solvedCount: Math.min(DARES_PER_SETUP, solvedIds.filter((id) => id.startsWith(`${setup.preset}/`)).length),
-    }));
-    const solvedCount = sumBy(setups, (setup) => setup.solvedCount);
-    const dareCount = setups.length * DARES_PER_SETUP;
     const steps = {
       tour: { href: to.tour(name), isFinished: isTourFinished, isBegun: isTourFinished },
-      playground: {
-        href: to.play(setups[0]!.preset),
-        /** The first setup that has an unsolved dare. */
-        nextHref: to.play((setups.find((setup) => setup.solvedCount < DARES_PER_SETUP) ?? setups[0]!).preset),
-        isFinished: solvedCount === dareCount,
-        isBegun: solvedCount > 0,
-        setups,
-        solvedCount,
-        dareCount,
-      },
+      playground: getPlaygroundStep(world, solvedIds),
       workshop: {
         href: getResumeLink(workshop, place),
         isFinished: place?.isFinished === true,
@@ -61,7 +66,11 @@ export function useLearningPaths() {
   };
 }
 
-export const useLearningPath = (world: string): LearningPath => useLearningPaths()(world);
+export function useLearningPath(world: string): Pick<LearningPath, 'playground'> & Partial<LearningPath> {
+  const getPath = useLearningPaths();
+  const solvedIds = useSolvedDares();
+  return isTaught(world) ? getPath(world) : { playground: getPlaygroundStep(world, solvedIds) };
+}
 
 export const describeSolved = (solvedCount: number, dareCount = DARES_PER_SETUP): string =>
   `${solvedCount} of ${dareCount} dares solved`;

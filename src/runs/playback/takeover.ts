@@ -20,7 +20,9 @@ const AIM_FIELDS = ['target', 'from', 'to', 'id'];
 export function isFault(command: Command, world: World): boolean {
   const descriptions = getCommands(world);
   const isLasting = getFaultEnd(command.do, descriptions) !== undefined;
-  return isLasting ? !isRecoveryOf(command.do, command, descriptions) : ONE_OFF_FAULTS.includes(command.do);
+  return isLasting
+    ? !isRecoveryOf(command.do, command, descriptions)
+    : ONE_OFF_FAULTS.includes(command.do) || world.commands.some((own) => own.do === command.do && own.isOneOffFault);
 }
 
 /** The script of a real outage is what happened, and any scenario but the library's own is somebody's work. */

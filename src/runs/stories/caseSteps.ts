@@ -76,7 +76,9 @@ export function askWhy(
     steps,
     askedMicros,
     told: actions.filter(isTold),
-    addresses: recordRunCached(replays.toScenario(askedMicros, replay), world).entries.flatMap(({ id, address }) => (citedIds.has(id) ? address : [])),
+    addresses: recordRunCached(replays.toScenario(askedMicros, replay), world).entries.flatMap(({ id, address }) =>
+      citedIds.has(id) ? address : [],
+    ),
     parameters: (answer?.steps ?? []).flatMap(({ settings = [] }) => settings.map(({ parameter }) => parameter)),
   };
 }

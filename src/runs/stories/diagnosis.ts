@@ -83,10 +83,7 @@ function toDiagnosis(replays: Replays, outcome: Outcome, failure: FailureFinding
     world: world.id,
     failure: describeFailure(match, run),
     isOnlyPresent: false,
-    harm: applyTerms(
-      world,
-      `${capitalize(tellHarm(outcome, replays.measure(outcome, replays.actual).amount))}.`,
-    ),
+    harm: applyTerms(world, `${capitalize(tellHarm(outcome, replays.measure(outcome, replays.actual).amount))}.`),
     cause: applyTerms(world, match.cause),
     explanation: applyTerms(world, match.explanation),
     advice: advice && applyTerms(world, advice.replaceAll('`', '')),

@@ -45,7 +45,7 @@ function describeFixes(replays: Replays, findings: Exclude<Findings, OutageFindi
   if (findings.kind === 'prevention') {
     const { outcome, amount, fixes, failure, cost } = findings;
     const result = `Without that, ${tellHarm(outcome, amount)}.`;
-    return joinSentences(introduceApplied(replays, fixes, failure), result, describeCost(replays, cost));
+    return joinSentences(introduceApplied(replays, fixes, failure), result, describeCost(cost));
   }
   const attempt = findings.attempts.find(helps);
   if (attempt) return describeAttempt(replays, findings, attempt);
@@ -106,13 +106,13 @@ function describeAttempt(replays: Replays, { outcome, failure }: HarmFindings, a
     ahead: describeLater(replays, attempt),
     repaired: describeLater(replays, attempt),
   };
-  return joinSentences(introduceApplied(replays, [action], failure), results[horizon], describeCost(replays, cost))!;
+  return joinSentences(introduceApplied(replays, [action], failure), results[horizon], describeCost(cost))!;
 }
 
 function describeCure(replays: Replays, cure: Cure): string {
   const text = getFixText(replays, cure.fix.id);
   const knownCost = `The cost: ${uncapitalize(getFirstSentence(text.price).replaceAll('`', ''))}`;
-  return joinSentences(introduce(text), describeResult(replays, cure), describeCost(replays, cure.cost) ?? knownCost)!;
+  return joinSentences(introduce(text), describeResult(replays, cure), describeCost(cure.cost) ?? knownCost)!;
 }
 
 /** The figure is always that of the story's period. One from beyond it is an extra. */
@@ -133,20 +133,18 @@ function describeResult(replays: Replays, cure: Cure): string {
   return `${result} during this run. ${describeLater(replays, cure)}`;
 }
 
-const contrast = (replays: Replays, { outcome, amount, other }: Difference): string =>
-  amount === 0
-    ? tellHarm(outcome, 0)
-    : `${tellHarm(outcome, amount)} instead of ${formatOutcome(outcome, other)}`;
+const contrast = ({ outcome, amount, other }: Difference): string =>
+  amount === 0 ? tellHarm(outcome, 0) : `${tellHarm(outcome, amount)} instead of ${formatOutcome(outcome, other)}`;
 
 const describeEnd = ({ isOngoing }: Replays, { outcome, amount, other }: Difference): string =>
   `The run ${isOngoing ? 'now has' : 'ends with'} ${describeAmount(outcome, amount)} instead of ${formatOutcome(outcome, other)}.`;
 
 function describeLater(replays: Replays, effect: FixEffect): string {
   const replay = effect.horizon === 'repaired' ? 'a longer replay in which the fault ends' : 'a longer replay';
-  return joinSentences(`In ${replay}, ${contrast(replays, effect.evidence)}.`, describeEndlessWait(replays, effect))!;
+  return joinSentences(`In ${replay}, ${contrast(effect.evidence)}.`, describeEndlessWait(replays, effect))!;
 }
 
-function describeCost(replays: Replays, cost: Difference | undefined): string | undefined {
+function describeCost(cost: Difference | undefined): string | undefined {
   if (cost === undefined) return undefined;
   const { outcome, amount, other } = cost;
   return `The cost: ${tellHarm(outcome, amount)}${other > 0 ? ` instead of ${formatOutcome(outcome, other)}` : ''}.`;

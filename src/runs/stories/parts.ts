@@ -12,7 +12,9 @@ import type { Replays } from './replays.ts';
 export function listHiddenParts(replays: Replays, findings: Findings, example: Case | undefined): readonly string[] {
   const involved = gatherInvolvement(replays, findings, example);
   const isInvolved = (needs: Involvement) =>
-    (Object.keys(involved) as (keyof Involvement)[]).some((key) => needs[key]?.some((id) => involved[key].includes(id)));
+    (Object.keys(involved) as (keyof Involvement)[]).some((key) =>
+      needs[key]?.some((id) => involved[key].includes(id)),
+    );
   return Object.entries(replays.run.playground.optionalParts ?? {}).flatMap(([name, needs]) =>
     isInvolved(needs) ? [] : name,
   );

@@ -142,9 +142,7 @@ function describeBaseline(replays: Replays, { outcome, cause }: HarmFindings): s
   if (cause.replay === undefined || cause.replay.omitted.length === 0 || cause.kind === 'caused') return undefined;
   const { amount } = replays.measure(outcome, cause.replay);
   const without = cause.kind === 'setup' ? nameActions(replays, cause.replay.omitted) : 'that';
-  return isTrouble(outcome, amount)
-    ? `Even in a replay without ${without}, ${tellHarm(outcome, amount)}.`
-    : undefined;
+  return isTrouble(outcome, amount) ? `Even in a replay without ${without}, ${tellHarm(outcome, amount)}.` : undefined;
 }
 
 function isAsBad(harm: MeasuredHarm, told: MeasuredHarm): boolean {
@@ -163,9 +161,7 @@ function describeOtherHarms(replays: Replays, findings: Findings, told: Measured
   const cost = findings.kind === 'harm' ? findings.attempts.find(helps)?.cost : undefined;
   const others = otherHarms.filter((harm) => harm !== caused && harm.outcome !== cost?.outcome);
   const tell = ({ outcome, amount }: MeasuredHarm) => tellHarm(outcome, amount);
-  const rest = others
-    .filter((harm) => told === undefined || (isAsBad(harm, told) && !isEcho(harm, [told])))
-    .map(tell);
+  const rest = others.filter((harm) => told === undefined || (isAsBad(harm, told) && !isEcho(harm, [told]))).map(tell);
   return joinSentences(
     caused && `Separately, ${events!.join(', ')}, and ${tell(caused)}.`,
     rest.length > 0 && `${findings.kind === 'prevention' ? 'Still' : 'Also'}, ${rest.join(', and ')}.`,

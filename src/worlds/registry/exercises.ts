@@ -5,10 +5,10 @@ import { exercises as replicatedQueue } from '../raft/teaching/exercises/index.t
 import { exercises as sharedState } from '../shared-state/teaching/exercises/index.ts';
 import { exercises as streams } from '../streams/teaching/exercises/index.ts';
 import { exercises as workQueue } from '../work-queue/teaching/exercises/index.ts';
-import { inWorldOrder } from './ids.ts';
+import { inTaughtOrder } from './ids.ts';
 
 /** All exercises, in workshop order. */
-export const exercises: readonly Exercise[] = inWorldOrder<readonly Exercise[]>({
+export const exercises: readonly Exercise[] = inTaughtOrder<readonly Exercise[]>({
   'work-queue': workQueue,
   distribution,
   'leader-election': leaderElection,

@@ -11,6 +11,7 @@ import { explanations as distribution } from '../load-balancing/explanations/ind
 import { explanations as replicatedQueue } from '../raft/explanations/index.ts';
 import { explanations as sharedState } from '../shared-state/explanations/index.ts';
 import { explanations as streams } from '../streams/explanations/index.ts';
+import { explanations as webApp } from '../web-app/explanations/index.ts';
 import { explanations as workQueue } from '../work-queue/explanations/index.ts';
 import { type ByWorld, findForWorld, getForWorld } from './ids.ts';
 
@@ -45,6 +46,7 @@ const byId: ByWorld<OwnExplanations> = {
   'replicated-queue': replicatedQueue,
   streams,
   'shared-state': sharedState,
+  'web-app': webApp,
 };
 
 /** For the analysis worker and the CLI. The page must not import this, because it loads every world. */

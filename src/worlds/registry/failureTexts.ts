@@ -5,10 +5,10 @@ import { failureTexts as replicatedQueue } from '../raft/explanations/failures/t
 import { failureTexts as sharedState } from '../shared-state/explanations/failures/texts/index.ts';
 import { failureTexts as streams } from '../streams/explanations/failures/texts/index.ts';
 import { failureTexts as workQueue } from '../work-queue/explanations/failures/texts/index.ts';
-import type { ByWorld } from './ids.ts';
+import type { ByTaughtWorld } from './ids.ts';
 
 /** For the build and the CLI. The page and its workers get the parts that they need from `*.prepared.ts`. */
-export const failureTextsByWorld: ByWorld<FailureTexts> = {
+export const failureTextsByWorld: ByTaughtWorld<FailureTexts> = {
   'work-queue': workQueue,
   distribution,
   'leader-election': leaderElection,

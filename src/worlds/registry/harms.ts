@@ -4,6 +4,7 @@ import { harmRules as distribution } from '../load-balancing/explanations/harms.
 import { harmRules as replicatedQueue } from '../raft/explanations/harms.ts';
 import { harmRules as sharedState } from '../shared-state/explanations/harms.ts';
 import { harmRules as streams } from '../streams/explanations/harms.ts';
+import { harmRules as webApp } from '../web-app/explanations/harms.ts';
 import { harmRules as workQueue } from '../work-queue/explanations/harms.ts';
 import { type ByWorld, getForWorld } from './ids.ts';
 
@@ -14,6 +15,7 @@ const byId: ByWorld<HarmRules> = {
   'replicated-queue': replicatedQueue,
   streams,
   'shared-state': sharedState,
+  'web-app': webApp,
 };
 
 /** What can go wrong in a world. */

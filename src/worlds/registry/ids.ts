@@ -6,12 +6,24 @@ export const WORLD_IDS = [
   'replicated-queue',
   'streams',
   'shared-state',
+  'web-app',
 ] as const;
 
 export type WorldId = (typeof WORLD_IDS)[number];
 
 /** One part for each world. A list that leaves out a world fails `tsc`. */
 export type ByWorld<Part> = { readonly [id in WorldId]: Part };
+
+/** These have only a playground: no tour, workshop, named failures or incidents. */
+const PLAYGROUND_ONLY_IDS = ['web-app'] as const satisfies readonly WorldId[];
+
+export type TaughtWorldId = Exclude<WorldId, (typeof PLAYGROUND_ONLY_IDS)[number]>;
+
+export type ByTaughtWorld<Part> = { readonly [id in TaughtWorldId]: Part };
+
+export const isTaught = (id: string): id is TaughtWorldId => !PLAYGROUND_ONLY_IDS.some((other) => other === id);
+
+export const TAUGHT_WORLD_IDS: readonly TaughtWorldId[] = WORLD_IDS.filter(isTaught);
 
 /** Each world's folder in `src/worlds`. */
 export const WORLD_FOLDERS: ByWorld<string> = {
@@ -21,16 +33,20 @@ export const WORLD_FOLDERS: ByWorld<string> = {
   'replicated-queue': 'raft',
   streams: 'streams',
   'shared-state': 'shared-state',
+  'web-app': 'web-app',
 };
 
 /** The parts in front page order. */
 export const inWorldOrder = <Part>(parts: ByWorld<Part>): readonly Part[] => WORLD_IDS.map((id) => parts[id]);
 
-/** Returns undefined for an unknown id, such as one from a link or that of a test's world. */
-export const findForWorld = <Part>(parts: ByWorld<Part>, id: string): Part | undefined =>
-  Object.hasOwn(parts, id) ? parts[id as WorldId] : undefined;
+export const inTaughtOrder = <Part>(parts: ByTaughtWorld<Part>): readonly Part[] =>
+  TAUGHT_WORLD_IDS.map((id) => parts[id]);
 
-export function getForWorld<Part>(parts: ByWorld<Part>, id: string): Part {
+/** Returns undefined for an unknown id, such as one from a link or that of a test's world. */
+export const findForWorld = <Part>(parts: ByTaughtWorld<Part>, id: string): Part | undefined =>
+  Object.hasOwn(parts, id) ? parts[id as TaughtWorldId] : undefined;
+
+export function getForWorld<Part>(parts: ByTaughtWorld<Part>, id: string): Part {
   const part = findForWorld(parts, id);
   if (part === undefined) throw new Error(`There is no world ${id}.`);
   return part;

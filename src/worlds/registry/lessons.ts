@@ -5,10 +5,10 @@ import { lesson as replicatedQueue } from '../raft/teaching/index.ts';
 import { lesson as sharedState } from '../shared-state/teaching/index.ts';
 import { lesson as streams } from '../streams/teaching/index.ts';
 import { lesson as workQueue } from '../work-queue/teaching/index.ts';
-import { inWorldOrder } from './ids.ts';
+import { inTaughtOrder } from './ids.ts';
 
 /** The released lessons, in order. */
-export const lessons: readonly Lesson[] = inWorldOrder<Lesson>({
+export const lessons: readonly Lesson[] = inTaughtOrder<Lesson>({
   'work-queue': workQueue,
   distribution,
   'leader-election': leaderElection,

@@ -5,6 +5,7 @@ import { library as distribution } from '../load-balancing/library/index.ts';
 import { library as replicatedQueue } from '../raft/library/index.ts';
 import { library as sharedState } from '../shared-state/library/index.ts';
 import { library as streams } from '../streams/library/index.ts';
+import { library as webApp } from '../web-app/library/index.ts';
 import { library as workQueue } from '../work-queue/library/index.ts';
 import { inWorldOrder } from './ids.ts';
 import { worlds } from './worlds.ts';
@@ -17,6 +18,7 @@ export const library: readonly Scenario[] = inWorldOrder<readonly Scenario[]>({
   'replicated-queue': replicatedQueue,
   streams,
   'shared-state': sharedState,
+  'web-app': webApp,
 }).flat();
 
 /** The worlds and presets that the page and the CLI offer. */

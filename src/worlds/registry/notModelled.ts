@@ -4,6 +4,7 @@ import { notModelled as distribution } from '../load-balancing/model/notModelled
 import { notModelled as replicatedQueue } from '../raft/model/notModelled.ts';
 import { notModelled as sharedState } from '../shared-state/model/notModelled.ts';
 import { notModelled as streams } from '../streams/model/notModelled.ts';
+import { notModelled as webApp } from '../web-app/model/notModelled.ts';
 import { notModelled as workQueue } from '../work-queue/model/notModelled.ts';
 import { type ByWorld, findForWorld } from './ids.ts';
 
@@ -14,6 +15,7 @@ const byId: ByWorld<readonly Limitation[]> = {
   'replicated-queue': replicatedQueue,
   streams,
   'shared-state': sharedState,
+  'web-app': webApp,
 };
 
 /** What a world leaves out. It is apart from the world's definition, so that a run doesn't load these texts. */

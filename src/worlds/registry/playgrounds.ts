@@ -33,4 +33,5 @@ export const PLAYGROUNDS: ByWorld<WorldTab> = {
     { preset: 'sandbox-counter', name: 'Counter' },
     { preset: 'sandbox-outbox', name: 'Outbox' },
   ),
+  'web-app': toTab('Web app', { preset: 'sandbox-web-app', name: 'Web app' }),
 };

@@ -4,6 +4,7 @@ import { playgrounds as distribution } from '../load-balancing/picture/playgroun
 import { playgrounds as replicatedQueue } from '../raft/picture/playground.ts';
 import { playgrounds as sharedState } from '../shared-state/picture/playground.ts';
 import { playgrounds as streams } from '../streams/picture/playground.ts';
+import { playgrounds as webApp } from '../web-app/picture/playground.ts';
 import { playgrounds as workQueue } from '../work-queue/picture/playground.ts';
 import { type ByWorld, getForWorld } from './ids.ts';
 
@@ -14,6 +15,7 @@ const byId: ByWorld<readonly Playground[]> = {
   'replicated-queue': replicatedQueue,
   streams,
   'shared-state': sharedState,
+  'web-app': webApp,
 };
 
 /** For a worker and the command line. The page must not import this, because it loads every world. */

@@ -4,6 +4,7 @@ import { stage as distribution } from '../load-balancing/picture/stage.ts';
 import { stage as replicatedQueue } from '../raft/picture/stage.ts';
 import { stage as sharedState } from '../shared-state/picture/stage.ts';
 import { stage as streams } from '../streams/picture/stage.ts';
+import { stage as webApp } from '../web-app/picture/stage.ts';
 import { stage as workQueue } from '../work-queue/picture/stage.ts';
 import type { ByWorld } from './ids.ts';
 
@@ -15,4 +16,5 @@ export const stages: ByWorld<SceneDescription> = {
   'replicated-queue': replicatedQueue,
   streams,
   'shared-state': sharedState,
+  'web-app': webApp,
 };

@@ -1,8 +1,8 @@
 import type { Tour } from '#engine/tours/tour.ts';
-import type { ByWorld } from './ids.ts';
+import type { ByTaughtWorld } from './ids.ts';
 
 /** Each tour is one chunk, which imports only its own world. */
-export const tourLoaders: ByWorld<() => Promise<{ readonly tour: Tour }>> = {
+export const tourLoaders: ByTaughtWorld<() => Promise<{ readonly tour: Tour }>> = {
   'work-queue': () => import('../work-queue/teaching/tour/tour.ts'),
   distribution: () => import('../load-balancing/teaching/tour/tour.ts'),
   'leader-election': () => import('../leader-election/teaching/tour/tour.ts'),

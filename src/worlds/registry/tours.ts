@@ -1,7 +1,7 @@
-import { type ByWorld, inWorldOrder, type WorldId } from './ids.ts';
+import { type ByTaughtWorld, inTaughtOrder, type TaughtWorldId } from './ids.ts';
 
 export type TourListing = {
-  readonly world: WorldId;
+  readonly world: TaughtWorldId;
   /** Its name in the URL and in the browser's storage. */
   readonly name: string;
   readonly title: string;
@@ -10,7 +10,7 @@ export type TourListing = {
 };
 
 /** The page needs these before it has loaded a tour. */
-export const TOUR_OF_WORLD: ByWorld<TourListing> = {
+export const TOUR_OF_WORLD: ByTaughtWorld<TourListing> = {
   'work-queue': { world: 'work-queue', name: 'queues', title: 'How work queues work', minutes: 6 },
   distribution: { world: 'distribution', name: 'load-balancing', title: 'How load balancing works', minutes: 6 },
   'leader-election': {
@@ -25,4 +25,4 @@ export const TOUR_OF_WORLD: ByWorld<TourListing> = {
 };
 
 /** In the workshops' order. */
-export const TOURS = inWorldOrder(TOUR_OF_WORLD);
+export const TOURS = inTaughtOrder(TOUR_OF_WORLD);

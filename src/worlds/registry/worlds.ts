@@ -4,6 +4,7 @@ import { world as distribution } from '../load-balancing/world.ts';
 import { world as replicatedQueue } from '../raft/world.ts';
 import { world as sharedState } from '../shared-state/world.ts';
 import { world as streams } from '../streams/world.ts';
+import { world as webApp } from '../web-app/world.ts';
 import { world as workQueue } from '../work-queue/world.ts';
 import { type ByWorld, findForWorld, inWorldOrder } from './ids.ts';
 
@@ -14,6 +15,7 @@ const byId: ByWorld<World> = {
   'replicated-queue': replicatedQueue,
   streams,
   'shared-state': sharedState,
+  'web-app': webApp,
 };
 
 export const worlds: readonly World[] = inWorldOrder(byId);

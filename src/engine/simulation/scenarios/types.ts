@@ -160,6 +160,8 @@ export type CommandDescription = {
   readonly on?: readonly string[];
   /** It deals with trouble that is there, as a redrive does, so it counts as a fix and never as a fault. */
   readonly isRemedy?: true;
+  /** It is a fault that needs no command to end it. */
+  readonly isOneOffFault?: true;
   /** Set if it begins a fault that can end. */
   readonly end?: FaultEnd;
 };

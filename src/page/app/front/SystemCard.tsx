@@ -1,14 +1,14 @@
-import type { ByWorld } from '#worlds/registry/ids.ts';
+import type { ByTaughtWorld } from '#worlds/registry/ids.ts';
 import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
 import { TOUR_OF_WORLD } from '#worlds/registry/tours.ts';
 import type { Workshop } from '#worlds/registry/workshops/workshops.prepared.ts';
-import { useLearningPath } from '../../state/learningPath.ts';
+import { useLearningPaths } from '../../state/learningPath.ts';
 import { CheckIcon, cx } from '../../ui/index.ts';
 import page from '../pages/page.module.css';
 import { Thumbnail } from '../thumbnails/Thumbnail.tsx';
 import styles from './SystemCard.module.css';
 
-const SUMMARIES: ByWorld<string> = {
+const SUMMARIES: ByTaughtWorld<string> = {
   'work-queue': 'Hand off slow jobs without losing any, as in SQS.',
   distribution: 'Spread traffic over servers that slow down or fail.',
   'leader-election': 'Put one process in charge, as in Kubernetes.',
@@ -20,7 +20,7 @@ const SUMMARIES: ByWorld<string> = {
 /** A system with its three steps. The whole card leads to the next one. */
 export function SystemCard({ world, picture }: Pick<Workshop, 'world' | 'picture'>) {
   const { name } = PLAYGROUNDS[world];
-  const { tour, playground, workshop, next } = useLearningPath(world);
+  const { tour, playground, workshop, next } = useLearningPaths()(world);
   const { solvedCount, dareCount } = playground;
   const workshopStatus = workshop.isBegun
     ? `${workshop.name} ${workshop.isFinished ? 'done' : 'begun'}`

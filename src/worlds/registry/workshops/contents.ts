@@ -5,10 +5,10 @@ import { workshop as replicatedQueue } from '../../raft/teaching/workshop.ts';
 import { workshop as sharedState } from '../../shared-state/teaching/workshop.ts';
 import { workshop as streams } from '../../streams/teaching/workshop.ts';
 import { workshop as workQueue } from '../../work-queue/teaching/workshop.ts';
-import type { ByWorld } from '../ids.ts';
+import type { ByTaughtWorld } from '../ids.ts';
 
 /** Every workshop, for the modules that are evaluated at build time. The page uses `loaders.ts`. */
-export const workshopContents: ByWorld<WorkshopContent> = {
+export const workshopContents: ByTaughtWorld<WorkshopContent> = {
   'work-queue': workQueue,
   distribution,
   'leader-election': leaderElection,

@@ -84,7 +84,11 @@ function closeBuckets(totals: WebAppTotals, atMicros: Micros): WebAppTotals {
   const due = Math.floor(atMicros / BUCKET_MICROS);
   if (totals.buckets.size >= due) return totals;
   const { counts, backlog } = totals;
-  const [view, upload, buy] = [getRecentShare(totals, 'view'), getRecentShare(totals, 'upload'), getRecentShare(totals, 'buy')];
+  const [view, upload, buy] = [
+    getRecentShare(totals, 'view'),
+    getRecentShare(totals, 'upload'),
+    getRecentShare(totals, 'buy'),
+  ];
   const bucket = { counts, backlog, shares: { view, upload, buy } };
   let { buckets } = totals;
   while (buckets.size < due) buckets = buckets.append(bucket);
@@ -184,14 +188,7 @@ const charts = createSeriesSelector<Bucket>({ stepMicros: BUCKET_MICROS, rateBuc
 
 export const webAppMetric: Metric<WebAppTotals, WebApp> = {
   id: 'webAppTotals',
-  entryKinds: [
-    ...counters.entryKinds,
-    'attemptFailed',
-    'jobQueued',
-    'jobsImported',
-    'crashed',
-    'diskWiped',
-  ],
+  entryKinds: [...counters.entryKinds, 'attemptFailed', 'jobQueued', 'jobsImported', 'crashed', 'diskWiped'],
   start: { counts: counters.zero, recent: { view: [], upload: [], buy: [] }, backlog: 0, buckets: emptyVector() },
   step,
   getValues,

@@ -78,12 +78,13 @@ export const webAppParameters = [
     dropsExpired: off('Deadlines', 'Servers and the database drop a request whose user is about to give up.', {
       hearers: ['server', 'database'],
     }),
-    callTimeoutMs: ms(
-      'Call timeout',
-      'How long a request waits for the database, payments or the job queue.',
-      30_000,
-      { min: 100, step: 100, max: 600_000, sliderMax: 60_000, appliesToNew: 'timeouts' },
-    ),
+    callTimeoutMs: ms('Call timeout', 'How long a request waits for the database, payments or the job queue.', 30_000, {
+      min: 100,
+      step: 100,
+      max: 600_000,
+      sliderMax: 60_000,
+      appliesToNew: 'timeouts',
+    }),
     bulkhead: count(
       'Bulkhead',
       'How many requests of one server may wait for payments. It rejects further purchases.',

@@ -13,7 +13,14 @@ import type { WebApp } from './types.ts';
 export const processes: readonly ProcessDescription<WebApp>[] = [
   { kind: 'users', label: 'users', process: users },
   { kind: 'balancer', label: 'load balancer', synonyms: ['balancer'], process: balancer },
-  { kind: 'server', label: 'app server', synonyms: ['server'], isMain: true, countParameter: 'servers', process: server },
+  {
+    kind: 'server',
+    label: 'app server',
+    synonyms: ['server'],
+    isMain: true,
+    countParameter: 'servers',
+    process: server,
+  },
   { kind: 'cache', label: 'cache', process: cache },
   { kind: 'database', label: 'database', process: database },
   { kind: 'payments', label: 'payment provider', synonyms: ['payments'], process: payments },

@@ -11,4 +11,11 @@ const commandPhrases = {
 } as const;
 
 export const explanations = {
- commandPhrases, captionRules, failures, fixTexts, procedures, reasons, describeScriptedChange };
+  commandPhrases,
+  captionRules,
+  failures,
+  fixTexts,
+  procedures,
+  reasons,
+  describeScriptedChange,
+};

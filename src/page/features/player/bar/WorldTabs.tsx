@@ -64,9 +64,11 @@ export function TitleMenu({ theme }: TabsProps) {
     onSelect: () => openWorldTab(tab, theme),
   }));
   const pathItems = [
-    { id: 'tour', label: 'How it works', onSelect: () => navigate(tour.href) },
+    ...(tour ? [{ id: 'tour', label: 'How it works', onSelect: () => navigate(tour.href) }] : []),
     ...setupItems,
-    { id: 'workshop', label: `Go deeper: ${workshop.name}`, onSelect: () => navigate(workshop.href) },
+    ...(workshop
+      ? [{ id: 'workshop', label: `Go deeper: ${workshop.name}`, onSelect: () => navigate(workshop.href) }]
+      : []),
   ];
   const setupName = setupItems.find(({ checked }) => checked)?.label;
   return (

@@ -13,9 +13,9 @@ import {
   findTrafficImpediments,
   type Impediments,
 } from '../../../common/explanations/jobImpediments.ts';
+import { parseTimerId } from '../../../common/model/timers.ts';
 import { getWorkerNumber } from '../../model/protocol/addresses.ts';
 import { DISPATCHER, getCopyId } from '../../model/protocol/index.ts';
-import { parseTimerId } from '../../../common/model/timers.ts';
 import type { AnyEntry, Distribution, Entry } from '../../model/types.ts';
 import { afterFaults, type DistributionHistory, getLoadsBefore, getRunPlatform } from './queries.ts';
 import { explainStart, findDeregistration, findState, findStop, formatStart, type WorkerStop } from './stops.ts';

@@ -1,12 +1,12 @@
 import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { BaseEvent, EffectOf, EventOf, ResultOf } from '#engine/simulation/machines/typedMachine.ts';
 import { interArrivalMicros } from '../../../common/model/arrivals.ts';
+import { decideRetry } from '../../../common/model/retries.ts';
+import { parseTimerId } from '../../../common/model/timers.ts';
 import { DISPATCHER } from './addresses.ts';
 import { type ClientsData, type ClientsSpec, MAX_RETRY_TOKENS, NEW_CLIENTS } from './clients.ts';
 import type { ClientAttemptOutcome } from './facts.ts';
 import { createJob, getCopyId, type Job, type JobCopy, toCopyId } from './job.ts';
-import { decideRetry } from '../../../common/model/retries.ts';
-import { parseTimerId } from '../../../common/model/timers.ts';
 
 type Event = BaseEvent<ClientsSpec>;
 type Env = Event['env'];

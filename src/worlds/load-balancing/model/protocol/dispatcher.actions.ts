@@ -2,6 +2,7 @@ import { createAddress } from '#engine/simulation/kernel/addresses.ts';
 import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import { askLearnerRule } from '#engine/simulation/machines/ruleHook.ts';
 import type { EventOf } from '#engine/simulation/machines/typedMachine.ts';
+import { parseTimerId } from '../../../common/model/timers.ts';
 import { hasConnections, restartsWorkers } from '../parameters.ts';
 import { CLIENTS, getWorkerNumber } from './addresses.ts';
 import { getDesiredWorkers, listProtectedWorkers, needsWarmUpNow, stabilize, usesAutoscaler } from './autoscaler.ts';
@@ -33,7 +34,6 @@ import { recordCheck } from './health.ts';
 import { getCopyId, type JobCopy, toCopyId, toJobCopy } from './job.ts';
 import { replaceWorker } from './routing.actions.ts';
 import { ADMIT } from './rules.ts';
-import { parseTimerId } from '../../../common/model/timers.ts';
 
 /** How many of each worker's latest outcomes a learner's rule sees. */
 const MAX_OUTCOMES = 10;

@@ -1,6 +1,7 @@
 import { createAddress } from '#engine/simulation/kernel/addresses.ts';
 import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { EventOf } from '#engine/simulation/machines/typedMachine.ts';
+import { parseTimerId } from '../../../common/model/timers.ts';
 import type {
   DispatcherData,
   DispatcherEffect,
@@ -11,7 +12,6 @@ import type {
 import { admitAndDispatch, prependEffects, releaseSlot } from './dispatching.ts';
 import type { SlotFreed } from './facts.ts';
 import { toJobCopy } from './job.ts';
-import { parseTimerId } from '../../../common/model/timers.ts';
 
 /*
  * How the dispatcher frees the slot of a job whose reply will never come. It doesn't know whether the job was done, so it

@@ -1,6 +1,7 @@
 import { createAddress } from '#engine/simulation/kernel/addresses.ts';
 import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { EventOf } from '#engine/simulation/machines/typedMachine.ts';
+import { parseTimerId } from '../../../common/model/timers.ts';
 import { getWorkerNumber } from './addresses.ts';
 import type {
   DispatcherData,
@@ -10,7 +11,6 @@ import type {
   DispatcherSpec,
 } from './dispatcher.ts';
 import { admitAndDispatch, isDeregistered, prependEffects, releaseSlot } from './dispatching.ts';
-import { parseTimerId } from '../../../common/model/timers.ts';
 
 /*
  * How the dispatcher's routing follows planned stops. Kubernetes updates the endpoints at the same time as it shuts the pod

@@ -2,12 +2,12 @@ import { createAddress } from '#engine/simulation/kernel/addresses.ts';
 import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { BaseEvent, EffectOf, EventOf, ResultOf } from '#engine/simulation/machines/typedMachine.ts';
 import { findProgramId } from '#engine/simulation/programs/protocol.ts';
+import { parseTimerId } from '../../../common/model/timers.ts';
 import { getDispatchPolicy, hasNodes } from '../parameters.ts';
 import { CLIENTS, DISPATCHER, getWorkerNumber, RESULTS } from './addresses.ts';
 import { type Job, toCopyId } from './job.ts';
 import { getPolicy } from './policies/index.ts';
 import { CHOOSE_WORKER } from './rules.ts';
-import { parseTimerId } from '../../../common/model/timers.ts';
 import { NEW_WORKER, type WorkerData, type WorkerSpec } from './worker.ts';
 
 type Event = BaseEvent<WorkerSpec>;

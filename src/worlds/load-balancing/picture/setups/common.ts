@@ -1,7 +1,7 @@
-import { WORDS } from '../../../common/picture/outcomeWords.ts';
 import { type PlaygroundSlider, parameterSlider } from '#engine/simulation/scenarios/sliders.ts';
 import { CREATED_JOBS, jobsOf, leftoversOf, lostJobsOf } from '../../../common/picture/leftovers.ts';
 import { formatSeconds, type SetupOutcome, total } from '../../../common/picture/outcome.ts';
+import { WORDS } from '../../../common/picture/outcomeWords.ts';
 import type { PlaygroundMoment } from '../../../common/picture/playground.ts';
 import { aboutLatest } from '../../../common/picture/playgroundAlarms.ts';
 import type { DistributionMetricId } from '../../model/metrics/index.ts';
@@ -30,7 +30,8 @@ type Column = SetupOutcome<Distribution, DistributionMetricId>;
 
 export const clientOutcomes: readonly Column[] = [
   {
-    ...total('done', 'inTime', 'Done in time', 'job', 'done in time', 'on-time job'), words: { event: '{} {were} done in time' },
+    ...total('done', 'inTime', 'Done in time', 'job', 'done in time', 'on-time job'),
+    words: { event: '{} {were} done in time' },
     adapt: ({ clientTimeoutMs }) =>
       clientTimeoutMs > 0 ? undefined : total('done', 'inTime', 'Served', 'job', 'served'),
   },
@@ -46,10 +47,11 @@ export const clientOutcomes: readonly Column[] = [
     step: 500,
     describe: (ms) => `A job has been waiting for ${formatSeconds(ms)}`,
     noun: 'wait',
-words: { ...WORDS.wait, harmIds: ['waitingTimeP95Ms', 'longestWaitMs', 'openJobs'] },
+    words: { ...WORDS.wait, harmIds: ['waitingTimeP95Ms', 'longestWaitMs', 'openJobs'] },
   },
   {
-    ...total('failed', 'gaveUp', 'Timed out', 'client', 'timed out', 'timeout'), words: { event: 'clients gave up waiting for {}', none: 'no client gave up waiting', follows: 'lost' },
+    ...total('failed', 'gaveUp', 'Timed out', 'client', 'timed out', 'timeout'),
+    words: { event: 'clients gave up waiting for {}', none: 'no client gave up waiting', follows: 'lost' },
     leftovers: leftoversOf(jobsOf('clientGaveUp'), CREATED_JOBS),
     isOverload: true,
     adapt: ({ clientTimeoutMs }) => (clientTimeoutMs > 0 ? undefined : { isRare: true }),
@@ -58,19 +60,22 @@ words: { ...WORDS.wait, harmIds: ['waitingTimeP95Ms', 'longestWaitMs', 'openJobs
 
 /** It counts jobs, as the other outcomes do, however often each was retried. */
 export const rejected: Column = {
-  ...total('refused', 'turnedAway', 'Rejected', 'job', 'rejected'), words: { event: '{} {were} rejected', harmIds: ['refused'] },
+  ...total('refused', 'turnedAway', 'Rejected', 'job', 'rejected'),
+  words: { event: '{} {were} rejected', harmIds: ['refused'] },
   leftovers: leftoversOf(jobsOf('clientRefused'), CREATED_JOBS),
   isOverload: true,
   findSubject: (recent) => aboutLatest(recent, ['clientRefused']),
 };
 
 export const failed: Column = {
-  ...total('failed', 'failures', 'Failed attempts', 'attempt', 'failed', 'failed attempt'), words: { event: '{} failed', noun: 'attempt' },
+  ...total('failed', 'failures', 'Failed attempts', 'attempt', 'failed', 'failed attempt'),
+  words: { event: '{} failed', noun: 'attempt' },
   leftovers: leftoversOf(jobsOf('workFailed', 'connectionFailed'), CREATED_JOBS),
 };
 
 export const lost: Column = {
-  ...total('failed', 'lost', 'Lost', 'job', 'lost', 'lost job'), words: WORDS.lost,
+  ...total('failed', 'lost', 'Lost', 'job', 'lost', 'lost job'),
+  words: WORDS.lost,
   leftovers: leftoversOf(
     lostJobsOf((moment) => moment.fold<DistributionTotals>(distributionTotals.id).tracker.losses),
     CREATED_JOBS,
@@ -82,7 +87,8 @@ const getDuplicates = (moment: PlaygroundMoment<Distribution>) =>
 
 /** A retry whose first attempt also finishes. Its client has one answer, and can't tell. */
 const duplicates: Column = {
-  ...total('internal', 'duplicates', 'Duplicates', 'duplicate', 'stored', 'duplicate'), words: WORDS.doneTwice,
+  ...total('internal', 'duplicates', 'Duplicates', 'duplicate', 'stored', 'duplicate'),
+  words: WORDS.doneTwice,
   leftovers: leftoversOf<Distribution>(
     {
       entryKinds: [],

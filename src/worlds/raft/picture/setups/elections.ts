@@ -1,6 +1,6 @@
-import { WORDS } from '../../../common/picture/outcomeWords.ts';
 import { type FixOption, fixSwitch } from '#engine/simulation/scenarios/fixRows.ts';
 import { LEADERS, type SetupOutcome, total, withRareHarms } from '../../../common/picture/outcome.ts';
+import { WORDS } from '../../../common/picture/outcomeWords.ts';
 import { delaySlider, findButton, lossSlider } from '../../../common/picture/playgroundControls.ts';
 import type { Setup } from '../../../common/picture/setup.ts';
 import type { ReplicatedQueueMetricId } from '../../model/metrics/index.ts';
@@ -45,7 +45,8 @@ const longestTimeout: FixOption<ReplicatedQueue> = {
 };
 
 const confirmed: SetupOutcome<ReplicatedQueue, ReplicatedQueueMetricId> = {
-  ...total('done', 'operationsOk', 'Confirmed', 'job', 'confirmed'), words: WORDS.answered,
+  ...total('done', 'operationsOk', 'Confirmed', 'job', 'confirmed'),
+  words: WORDS.answered,
   adapt: ({ workload }) =>
     workload === 'jobs'
       ? undefined
@@ -103,7 +104,14 @@ export const elections: Setup<ReplicatedQueue, ReplicatedQueueMetricId> = {
   outcomes: [
     ...withRareHarms([confirmed, clientWait, downtime], HARMS),
     LEADERS,
-    { id: 'highestTerm', label: 'Highest term', kind: 'internal', noun: 'new term', countsFromStart: true },
+    {
+      id: 'highestTerm',
+      label: 'Highest term',
+      kind: 'internal',
+      noun: 'new term',
+      words: { event: 'the servers began {}', noun: 'new term', harmIds: ['elections', 'leaderChanges'] },
+      countsFromStart: true,
+    },
   ],
   trialMs: 60_000,
   dares: electionsDares,

@@ -1,7 +1,7 @@
-import { WORDS } from '../../../common/picture/outcomeWords.ts';
 import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
 import { fixSwitch } from '#engine/simulation/scenarios/fixRows.ts';
 import { total, withRareHarms } from '../../../common/picture/outcome.ts';
+import { WORDS } from '../../../common/picture/outcomeWords.ts';
 import { findButton, lossSlider } from '../../../common/picture/playgroundControls.ts';
 import type { PlaygroundButton, Setup } from '../../../common/picture/setup.ts';
 import type { ReplicatedQueueMetricId } from '../../model/metrics/index.ts';
@@ -81,7 +81,7 @@ export const exactlyOnce: Setup<ReplicatedQueue, ReplicatedQueueMetricId> = {
       id: 'jobsOpen',
       label: 'Unfinished',
       noun: 'unfinished job',
-words: WORDS.backlog,
+      words: WORDS.backlog,
       kind: 'waiting',
       limit: 4,
       getLimit: ({ workers }) => 2 * workers + 1,

@@ -1,8 +1,14 @@
-import { WORDS } from '../../../common/picture/outcomeWords.ts';
 import { sumBy } from '#common/utils/math.ts';
 import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
 import { fromEntries, leftoversOf } from '../../../common/picture/leftovers.ts';
-import { formatGap, formatSeconds, getLeaderlessMs, type SetupOutcome, total } from '../../../common/picture/outcome.ts';
+import {
+  formatGap,
+  formatSeconds,
+  getLeaderlessMs,
+  type SetupOutcome,
+  total,
+} from '../../../common/picture/outcome.ts';
+import { WORDS } from '../../../common/picture/outcomeWords.ts';
 import type { PlaygroundMoment } from '../../../common/picture/playground.ts';
 import { getSlowRequestMs } from '../../explanations/harms.ts';
 import { getMaxLatencyMs } from '../../model/geography.ts';
@@ -22,7 +28,7 @@ export const clientWait: Column = {
   id: 'clientWaitMs',
   label: 'Client wait',
   noun: 'wait',
-words: { ...WORDS.wait, harmIds: ['oldestOpenRequestMs', 'operationLatencyP95Ms', 'leaderlessMs'] },
+  words: { ...WORDS.wait, harmIds: ['oldestOpenRequestMs', 'operationLatencyP95Ms', 'leaderlessMs'] },
   kind: 'waiting',
   unit: 'ms',
   limit: 120,
@@ -46,7 +52,8 @@ const getStats = (moment: PlaygroundMoment<ReplicatedQueue>) =>
   moment.fold<ReplicatedQueueTotals>(replicatedQueueTotals.id).stats;
 
 export const staleReads: Column = {
-  ...total('wrong', 'staleReads', 'Stale reads', 'stale read', 'served', 'stale read'), words: { event: '{} returned an old value', noun: 'read', harmIds: ['linearizable'] },
+  ...total('wrong', 'staleReads', 'Stale reads', 'stale read', 'served', 'stale read'),
+  words: { event: '{} returned an old value', noun: 'read', harmIds: ['linearizable'] },
   leftovers: {
     entryKinds: invoked.entryKinds,
     // Only the latest is known. If it was under way, so were the others.
@@ -60,7 +67,8 @@ const submitted = select(['operationInvoked'], ({ data: { operation } }) =>
 );
 
 export const duplicates: Column = {
-  ...total('wrong', 'jobsDoneTwice', 'Duplicates', 'duplicate', 'committed', 'duplicate'), words: WORDS.doneTwice,
+  ...total('wrong', 'jobsDoneTwice', 'Duplicates', 'duplicate', 'committed', 'duplicate'),
+  words: WORDS.doneTwice,
   leftovers: {
     entryKinds: submitted.entryKinds,
     count: (run, rise) =>
@@ -69,14 +77,16 @@ export const duplicates: Column = {
 };
 
 export const unknown: Column = {
-  ...total('failed', 'operationsUnknown', 'No answer', 'request', 'got no answer', 'unanswered request'), words: { event: '{} went unanswered', none: 'no request was given up', noun: 'request' },
+  ...total('failed', 'operationsUnknown', 'No answer', 'request', 'got no answer', 'unanswered request'),
+  words: { event: '{} went unanswered', none: 'no request was given up', noun: 'request' },
   // Requests that fail during the first election are no harm.
   countsFromStart: false,
   leftovers: leftoversOf(select(['operationUnknown'], toRequestKey), invoked),
 };
 
 export const refused: Column = {
-  ...total('refused', 'operationsFailed', 'Refused', 'request', 'refused'), words: { event: '{} {were} refused', noun: 'request', harmIds: ['operationsUnknown', 'leaderlessMs'] },
+  ...total('refused', 'operationsFailed', 'Refused', 'request', 'refused'),
+  words: { event: '{} {were} refused', noun: 'request', harmIds: ['operationsUnknown', 'leaderlessMs'] },
   countsFromStart: false,
   leftovers: leftoversOf(
     select(['operationReturned'], (entry) => (entry.data.status === 'refused' ? toRequestKey(entry) : [])),
@@ -97,17 +107,19 @@ export const downtime: Column = {
   }),
   describe: (ms) => `There was ${formatGap(ms)} of downtime`,
   noun: 'downtime',
-words: WORDS.downtime,
+  words: WORDS.downtime,
   findSubject: () => ({ kind: 'noLeader' }),
 };
 
 const lost: Column = {
-  ...total('failed', 'acknowledgedLost', 'Lost', 'confirmed job', 'lost', 'lost job'), words: { ...WORDS.lost, noun: 'confirmed job', harmIds: ['noAcknowledgedJobLost'] },
+  ...total('failed', 'acknowledgedLost', 'Lost', 'confirmed job', 'lost', 'lost job'),
+  words: { ...WORDS.lost, noun: 'confirmed job', harmIds: ['noAcknowledgedJobLost'] },
   findSubject: () => ({ kind: 'promise', id: 'noAcknowledgedJobLost' }),
 };
 
 const deadLetters: Column = {
-  ...total('refused', 'deadLetters', 'Dead letters', 'job', 'dead-lettered', 'dead letter'), words: WORDS.givenUp,
+  ...total('refused', 'deadLetters', 'Dead letters', 'job', 'dead-lettered', 'dead letter'),
+  words: WORDS.givenUp,
   findSubject(_, { view }) {
     const lists = getProcesses(view, 'server').flatMap(({ data }) => data?.machine.queue.deadLetters ?? []);
     const latest = lists.sort((a, b) => b.size - a.size)[0]?.last;

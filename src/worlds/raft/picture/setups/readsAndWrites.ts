@@ -1,5 +1,5 @@
-import { WORDS } from '../../../common/picture/outcomeWords.ts';
 import { total, withRareHarms } from '../../../common/picture/outcome.ts';
+import { WORDS } from '../../../common/picture/outcomeWords.ts';
 import { delaySlider, findButton, lossSlider } from '../../../common/picture/playgroundControls.ts';
 import type { Setup } from '../../../common/picture/setup.ts';
 import type { ReplicatedQueueMetricId } from '../../model/metrics/index.ts';
@@ -74,13 +74,15 @@ export const readsAndWrites: Setup<ReplicatedQueue, ReplicatedQueueMetricId> = {
   ],
   outcomes: [
     {
-      ...total('done', 'answered:client-1', 'Client 1 OK', 'answer', 'given'), words: WORDS.answered,
+      ...total('done', 'answered:client-1', 'Client 1 OK', 'answer', 'given'),
+      words: WORDS.answered,
       arrival: 'request',
       noun: 'answer for client 1',
       plural: 'answers for client 1',
     },
     {
-      ...total('done', 'answered:client-2', 'Client 2 OK', 'answer', 'given'), words: WORDS.answered,
+      ...total('done', 'answered:client-2', 'Client 2 OK', 'answer', 'given'),
+      words: WORDS.answered,
       arrival: 'request',
       noun: 'answer for client 2',
       plural: 'answers for client 2',
@@ -93,7 +95,7 @@ export const readsAndWrites: Setup<ReplicatedQueue, ReplicatedQueueMetricId> = {
       limit: 0,
       step: 2,
       noun: 'read time',
-words: { event: 'the slowest read took {}', none: 'reads stayed fast', harmIds: ['operationLatencyP95Ms'] },
+      words: { event: 'the slowest read took {}', none: 'reads stayed fast', harmIds: ['operationLatencyP95Ms'] },
     },
     // A client that retries never gives up, so only its wait shows the harm.
     { ...clientWait, appliesTo: ({ delivery }) => delivery !== 'atMostOnce' },

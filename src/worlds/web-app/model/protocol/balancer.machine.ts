@@ -88,7 +88,9 @@ const balancerSetup = setup({
   actions: {
     boot: action((): Result => ({ effects: [PING_TIMER] })),
     forwardRequest: on('request').action(forwardRequest),
-    forwardResponse: on('response').action((_, { message }): Result => ({ effects: [{ kind: 'send', to: USERS, message }] })),
+    forwardResponse: on('response').action(
+      (_, { message }): Result => ({ effects: [{ kind: 'send', to: USERS, message }] }),
+    ),
     pingServers: action(pingServers),
     handlePong: on('pong').action(handlePong),
   },

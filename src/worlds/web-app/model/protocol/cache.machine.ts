@@ -34,7 +34,8 @@ type Result = ResultOf<CacheSpec>;
 /** A run begins on a normal day, so its cache is warm. After a restart, it's empty. */
 function boot(_: CacheData, { env }: BaseEvent<CacheSpec>): Result {
   const { photos, cacheTtlMs } = env.parameters;
-  const getExpiry = (photo: number) => (env.elapsedMicros === 0 ? msToMicros(cacheTtlMs * env.fate(`warm:${photo}`)) : 0);
+  const getExpiry = (photo: number) =>
+    env.elapsedMicros === 0 ? msToMicros(cacheTtlMs * env.fate(`warm:${photo}`)) : 0;
   return { data: { expiries: Array.from({ length: photos }, (_, photo) => getExpiry(photo)) } };
 }
 

@@ -74,7 +74,9 @@ function commit(queue: QueueData, env: Env, effects: readonly Effect[] = []): Re
     returnedIds: queue.returnedIds.slice(count),
     unacked: [...queue.unacked, ...jobIds.map((jobId) => ({ jobId, sinceMicros: env.elapsedMicros }))],
   };
-  const deliveries = jobIds.map((jobId): Effect => ({ kind: 'send', to: WORKERS, message: { kind: 'job', jobId, backlog } }));
+  const deliveries = jobIds.map(
+    (jobId): Effect => ({ kind: 'send', to: WORKERS, message: { kind: 'job', jobId, backlog } }),
+  );
   return { data: { ...disk, prefetch }, effects: [{ kind: 'persist', disk, then: [...effects, ...deliveries] }] };
 }
 
@@ -102,22 +104,36 @@ const importJobs = (queue: QueueData, { command: { count }, env }: EventOf<Queue
 function handleHeartbeat(queue: QueueData, { message, env }: EventOf<QueueSpec, 'consume'>): Result {
   const { prefetch, jobIds } = message;
   const overdueMicros = env.elapsedMicros - msToMicros(SILENCE_MS + 2 * env.parameters.linkMs);
-  const missing = queue.unacked.filter(({ jobId, sinceMicros }) => sinceMicros < overdueMicros && !jobIds.includes(jobId));
+  const missing = queue.unacked.filter(
+    ({ jobId, sinceMicros }) => sinceMicros < overdueMicros && !jobIds.includes(jobId),
+  );
   const isUnchanged = missing.length === 0 && prefetch === queue.prefetch;
-  const result = isUnchanged ? {} : takeBack({ ...queue, prefetch }, missing.map(({ jobId }) => jobId), env);
+  const result = isUnchanged
+    ? {}
+    : takeBack(
+        { ...queue, prefetch },
+        missing.map(({ jobId }) => jobId),
+        env,
+      );
   const timer: Effect = { kind: 'startTimer', name: 'silence', afterMicros: msToMicros(SILENCE_MS) };
   return { ...result, effects: [timer, ...(result.effects ?? [])] };
 }
 
 const handleSilence = (queue: QueueData, { env }: BaseEvent<QueueSpec>): Result =>
-  takeBack({ ...queue, prefetch: 0 }, queue.unacked.map(({ jobId }) => jobId), env);
+  takeBack(
+    { ...queue, prefetch: 0 },
+    queue.unacked.map(({ jobId }) => jobId),
+    env,
+  );
 
 /** A job that has come back may still be finished by the workers that had it. */
 function acknowledge(queue: QueueData, { message: { jobId }, env }: EventOf<QueueSpec, 'ack'>): Result {
   const unacked = queue.unacked.filter((job) => job.jobId !== jobId);
   const returnedIds = queue.returnedIds.filter((id) => id !== jobId);
   const isKnown = unacked.length < queue.unacked.length || returnedIds.length < queue.returnedIds.length;
-  return isKnown ? commit({ ...queue, unacked, returnedIds }, env, [{ kind: 'note', fact: { kind: 'jobDone', jobId } }]) : {};
+  return isKnown
+    ? commit({ ...queue, unacked, returnedIds }, env, [{ kind: 'note', fact: { kind: 'jobDone', jobId } }])
+    : {};
 }
 
 const { types, action, on } = typedMachine<QueueSpec>();
@@ -161,6 +177,11 @@ const config: ConfigOf<typeof queueSetup> = {
 export const queue = machineProcess<QueueData>({
   machine: queueSetup.createMachine(config),
   // A wiped disk loses the jobs, but their ids stay taken.
-  getIdCounters: ({ lastQueuedId }): QueueDisk => ({ lastQueuedId, lastDeliveredId: lastQueuedId, returnedIds: [], unacked: [] }),
+  getIdCounters: ({ lastQueuedId }): QueueDisk => ({
+    lastQueuedId,
+    lastDeliveredId: lastQueuedId,
+    returnedIds: [],
+    unacked: [],
+  }),
   keyFacts: (data) => ({ 'Waiting jobs': countWaitingJobs(data), 'With the workers': data.unacked.length }),
 });

@@ -52,7 +52,10 @@ class Step {
     if (hasFreeThread(server, env.parameters)) this.start(request);
     else if (isQueueFull(server, env.parameters)) this.drop(request, env.parameters.queueLimit > 0 ? 'shed' : 'full');
     else {
-      this.effects.push({ kind: 'note', fact: { kind: 'requestQueued', ...toAttemptFields(request), ahead: server.queue.size } });
+      this.effects.push({
+        kind: 'note',
+        fact: { kind: 'requestQueued', ...toAttemptFields(request), ahead: server.queue.size },
+      });
       server.queue = server.queue.pushBack(request);
     }
     return this;
@@ -111,7 +114,11 @@ class Step {
     this.effects.push(
       { kind: 'note', fact: { kind: 'callStarted', ...toAttemptFields(request), target } },
       { kind: 'send', to: target, message: { kind: 'call', thread, request } },
-      { kind: 'startTimer', name: `call:${thread}`, afterMicros: msToMicros(target === CACHE ? cacheTimeoutMs : callTimeoutMs) },
+      {
+        kind: 'startTimer',
+        name: `call:${thread}`,
+        afterMicros: msToMicros(target === CACHE ? cacheTimeoutMs : callTimeoutMs),
+      },
     );
   }
 

@@ -36,7 +36,9 @@ const serverSetup = setup({
     halfOpenBreaker: action(actions.halfOpenBreaker),
     applySettings: action(actions.applySettings),
     answerPing: action((): Result => ({ effects: [{ kind: 'send', to: BALANCER, message: { kind: 'pong' } }] })),
-    restart: action((): Result => ({ effects: [{ kind: 'crash', restartAfterMicros: msToMicros(RESTART_MS), isClean: true }] })),
+    restart: action(
+      (): Result => ({ effects: [{ kind: 'crash', restartAfterMicros: msToMicros(RESTART_MS), isClean: true }] }),
+    ),
     leave: action((): Result => ({ effects: [{ kind: 'leave' }] })),
   },
 });

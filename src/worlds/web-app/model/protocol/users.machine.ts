@@ -66,7 +66,10 @@ function drawRoute(id: number, env: Env): Route {
 const getDeadline = (env: Env): Micros => env.elapsedMicros + msToMicros(env.parameters.clientTimeoutMs);
 
 const sendAttempt = (request: Request, env: Env): Effect[] => [
-  { kind: 'note', fact: { kind: request.attempt === 1 ? 'itemCreated' : 'requestRetried', ...toAttemptFields(request) } },
+  {
+    kind: 'note',
+    fact: { kind: request.attempt === 1 ? 'itemCreated' : 'requestRetried', ...toAttemptFields(request) },
+  },
   { kind: 'send', to: BALANCER, message: { kind: 'request', request } },
   { kind: 'startTimer', name: `timeout:${request.id}`, afterMicros: request.deadlineMicros - env.elapsedMicros },
 ];
@@ -101,7 +104,10 @@ const end = (users: UsersData, fact: UsersFact): Result => ({
 
 function retry(users: UsersData, { request: last, sinceMicros }: Pending, env: Env) {
   const request = { ...last, attempt: last.attempt + 1, deadlineMicros: getDeadline(env) };
-  return { data: { pending: users.pending.set(request.id, { request, sinceMicros }) }, effects: sendAttempt(request, env) };
+  return {
+    data: { pending: users.pending.set(request.id, { request, sinceMicros }) },
+    effects: sendAttempt(request, env),
+  };
 }
 
 function failAttempt(users: UsersData, pending: Pending, reason: 'error' | 'timeout', env: Env): Result {

@@ -61,7 +61,11 @@ export const countThreads = ({ backlog }: WorkersData, { workerThreads }: Params
 const listJobIds = ({ tasks }: WorkersData): number[] => tasks.flatMap((task) => task?.jobId ?? []);
 
 const sendHeartbeat = (workers: WorkersData, env: Env): Effect[] => [
-  { kind: 'send', to: QUEUE, message: { kind: 'consume', prefetch: countThreads(workers, env.parameters), jobIds: listJobIds(workers) } },
+  {
+    kind: 'send',
+    to: QUEUE,
+    message: { kind: 'consume', prefetch: countThreads(workers, env.parameters), jobIds: listJobIds(workers) },
+  },
   { kind: 'startTimer', name: 'heartbeat', afterMicros: msToMicros(HEARTBEAT_MS) },
 ];
 

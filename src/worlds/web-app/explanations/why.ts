@@ -1,0 +1,3 @@
+// @ts-nocheck
+// PLACEHOLDER
+export const reasons = { entry: {} };

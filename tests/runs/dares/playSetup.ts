@@ -42,7 +42,7 @@ const isSolved = ({ solvedAtMicros }: DareProgress): boolean => solvedAtMicros !
 function getCommands(playground: Playground, world: World, view: WorldView, [, id, value]: Step): readonly Command[] {
   if (id === 'command') return [value as Command];
   if (id === 'send-job') return [{ do: 'submit' }];
-  const button = playground.buttons.find((control) => control.id === id);
+  const button = [...playground.buttons, playground.cleanupButton].find((control) => control?.id === id);
   if (button) return getPressCommands(button, view);
   const row = playground.fixes.find((control) => control.id === id);
   const option = row && listOptions(row, world, view.parameters).find((candidate) => candidate.id === value);

@@ -14,6 +14,7 @@ import { INITIAL_COUNTER } from '#worlds/shared-state/model/protocol/constants.t
 import { getCommittedLikes, holdsLike } from '#worlds/shared-state/model/queries.ts';
 import type { SharedState } from '#worlds/shared-state/model/types.ts';
 import type { Streams } from '#worlds/streams/model/types.ts';
+import type { WebApp } from '#worlds/web-app/model/types.ts';
 import type { WorkQueue } from '#worlds/work-queue/model/types.ts';
 
 /*
@@ -287,6 +288,19 @@ function countSharedState(run: RunSoFar<SharedState>): Counts {
   };
 }
 
+function countWebApp(run: RunSoFar<WebApp>): Counts {
+  const unserved = all(run, 'requestRejected', 'requestFailed', 'requestAbandoned');
+  const countUnserved = (route: string) => unserved.filter(({ data }) => data.route === route).length;
+  const queued = all(run, 'jobQueued').length + sumBy(all(run, 'jobsImported'), ({ data }) => data.count);
+  return {
+    served: all(run, 'requestAnswered').length,
+    failedViews: countUnserved('view'),
+    failedUploads: countUnserved('upload'),
+    failedPurchases: countUnserved('buy'),
+    ...(all(run, 'diskWiped').length === 0 && { backlog: queued - all(run, 'jobDone').length }),
+  };
+}
+
 const ORACLES: ByWorld<(run: never) => Counts> = {
   'work-queue': countWorkQueue,
   distribution: countDistribution,
@@ -294,6 +308,7 @@ const ORACLES: ByWorld<(run: never) => Counts> = {
   'replicated-queue': countRaft,
   streams: countStreams,
   'shared-state': countSharedState,
+  'web-app': countWebApp,
 };
 
 /** By outcome id, since the start of the run. A figure that can't be counted at this moment is absent. */

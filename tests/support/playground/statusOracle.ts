@@ -6,6 +6,7 @@ import type { TraceEntry, WorldView } from '#engine/simulation/kernel/types.ts';
 import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
 import type { ProducerData } from '#worlds/common/model/producer.ts';
 import { type ByWorld, getForWorld } from '#worlds/registry/ids.ts';
+import type { ServerData } from '#worlds/web-app/model/protocol/server.ts';
 import { freshUncheckedRun } from '../freshRun.ts';
 import type { PlaygroundDriver } from './driver.ts';
 import { hasLeader } from './meterOracle.ts';
@@ -96,7 +97,46 @@ const CUT_OFF_UPLOADS: Line = {
   why: /(job|record) \d+/,
 };
 
+const ANY_QUESTION = /./;
+
+/** Whether two of a route's latest four attempts have failed, or three of ten views. */
+const isFailing = ({ level }: Facts): boolean =>
+  ['viewShare', 'uploadShare', 'buyShare'].some((id) => level(id) < 0.75);
+
+const listServerData = ({ view }: Facts) =>
+  getProcesses(view, 'server').flatMap(({ data }) => (data as ServerData | undefined) ?? []);
+
 const LINES: ByWorld<readonly Line[]> = {
+  'web-app': [
+    outage('balancer', 'load balancer'),
+    outage('server', 'app server'),
+    {
+      text: /^(\d+) of \d+ threads wait for /,
+      amount: (facts) => {
+        const targets = listServerData(facts).flatMap(({ calls }) => calls.flatMap((call) => call?.target ?? []));
+        return Math.max(
+          ...Map.groupBy(targets, String)
+            .values()
+            .map(({ length }) => length),
+        );
+      },
+      why: ANY_QUESTION,
+    },
+    {
+      text: /^Threads are free again, but (\d+) abandoned requests come first\.$/,
+      amount: (facts) =>
+        listServerData(facts).flatMap(({ queue }) =>
+          [...queue].filter(({ deadlineMicros }) => deadlineMicros <= facts.view.nowMicros),
+        ).length,
+      why: ANY_QUESTION,
+    },
+    // `statusLine.test.ts` checks the causes, as typed facts.
+    state(/(the site|browsing|uploading|buying)( is)? (down|shaky)\.$/i, isFailing, ANY_QUESTION),
+    total('views? failed', 'failedViews', ANY_QUESTION),
+    total('uploads? failed', 'failedUploads', ANY_QUESTION),
+    total('purchases? failed', 'failedPurchases', ANY_QUESTION),
+    level(/^(\d+) jobs are unfinished/, 'backlog', ANY_QUESTION, 20),
+  ],
   'work-queue': [
     lost('lost'),
     duplicates('duplicates'),

@@ -42,6 +42,10 @@ export type FixRow<W extends WorldTypes = WorldTypes, Name extends string = Para
   readonly label: string;
   /** The problem that the row addresses, worded to follow "for": "duplicates". */
   readonly against: string;
+  /** A long list has its rows under headings. */
+  readonly group?: string;
+  /** A switch's value in a few words, which the panel shows in place of `against`. */
+  readonly detail?: string;
   /** What a choice decides, in one sentence. Without it, the row is explained by its first fix's `purpose`. */
   readonly about?: string;
   readonly options: readonly FixOption<W, Name>[];
@@ -66,13 +70,13 @@ type SwitchDescription<W extends WorldTypes> = Omit<FixRow<W>, 'options' | 'enab
 
 /** A row with the options `off` and `on`. */
 export function fixSwitch<W extends WorldTypes>(description: SwitchDescription<W>): FixRow<W> {
-  const { id, label, against, appliesTo, values, ...fix } = description;
+  const { id, label, against, group, detail, appliesTo, values, ...fix } = description;
   const pairs = Object.entries(values) as [string, readonly Json[]][];
   const options: readonly FixOption[] = [
     { id: 'off', label: 'Off', values: Object.fromEntries(pairs.toReversed().map(([name, [off]]) => [name, off])) },
     { id: 'on', label: 'On', values: Object.fromEntries(pairs.map(([name, [, on]]) => [name, on])), ...fix },
   ];
-  return { id, label, against, options, ...(appliesTo && { appliesTo }) } as FixRow<W>;
+  return { id, label, against, options, ...(group && { group, detail }), ...(appliesTo && { appliesTo }) } as FixRow<W>;
 }
 
 /** The sentence that says what a row's control is. */

@@ -1,4 +1,4 @@
-import { type MouseEvent, useLayoutEffect, useRef, useState } from 'react';
+import { Fragment, type MouseEvent, useLayoutEffect, useRef, useState } from 'react';
 import { formatList, getFirstSentence, joinLabel } from '#common/utils/text.ts';
 import {
   describeRow,
@@ -31,8 +31,13 @@ export function FixControls() {
   if (rows.length === 0) return <p className={styles.note}>This run’s fixes are under Details › What if.</p>;
   return (
     <>
-      {rows.map((props) => (
-        <FixControl key={props.row.id} {...props} />
+      {rows.map((props, index) => (
+        <Fragment key={props.row.id}>
+          {props.row.group !== rows[index - 1]?.row.group && (
+            <h3 className={styles.group}>{applyTerms(world, props.row.group!)}</h3>
+          )}
+          <FixControl {...props} />
+        </Fragment>
       ))}
       <OtherSettings />
     </>
@@ -105,7 +110,7 @@ function FixControl({ row, options, current }: FixControlProps) {
     : { onMouseEnter: (event: MouseEvent<HTMLElement>) => setTipAnchor(event.currentTarget), onMouseLeave: closeTip };
   const label = (
     <span className={styles.name} {...tipHandlers}>
-      <span>{name}</span> <small>{applyTerms(world, `for ${row.against}`, MAX_NAME_LENGTHS.label)}</small>
+      <span>{name}</span> <small>{applyTerms(world, row.detail ?? `for ${row.against}`, MAX_NAME_LENGTHS.label)}</small>
     </span>
   );
   // The panel has no room for a line under each switch, so only their offers state the cost.

@@ -94,6 +94,22 @@ export class MoveSearch {
     return this.keepSmallestSteps(pairs);
   }
 
+  /** The setup's own pairs of fixes that do clearly better than either half. */
+  *findFixPairs(moves: readonly Move[]): Task<readonly Offer[]> {
+    const pairs: Offer[] = [];
+    for (const rowIds of this.run.playground.fixPairs ?? []) {
+      // A row's last option is its strongest.
+      const halves = rowIds.flatMap(
+        (id) => moves.findLast((move) => move.setting?.row.id === id && !weakensSafeguard(move)) ?? [],
+      );
+      const pair = halves.length === rowIds.length ? yield* this.play(halves) : undefined;
+      const singles = halves.flatMap((move) => this.singles.get(move) ?? []);
+      if (pair && helps(pair, this.baseline) && !singles.some((half) => doesAsWell(half, pair, this.baseline)))
+        pairs.push(pair);
+    }
+    return pairs;
+  }
+
   /** The fewest repairs that do as well as all. Two faults can hide each other's repair, so it starts from all of them. */
   *findUndo(repairs: readonly Move[]): Task<Offer | undefined> {
     const { asked, state, outcomes, untouched } = this.baseline;

@@ -54,7 +54,11 @@ export function* findWhatHelps(run: PlaygroundRun, question: HelpQuestion): Task
   // What is broken can still be repaired, whereas a slider that the system copes with is no fault.
   const candidates = recovers ? moves.filter(({ fault, slider }) => fault && !slider) : moves;
   const singles = yield* search.withoutLuck(yield* search.findSingles(candidates));
-  const helpful = [...singles, ...(yield* search.findPairs(candidates, singles))];
+  const helpful = [
+    ...singles,
+    ...(yield* search.findPairs(candidates, singles)),
+    ...(yield* search.findFixPairs(candidates)),
+  ];
   const fewest = yield* search.findUndo(candidates.filter(({ fault }) => fault !== undefined));
   const undo = fewest && !worsens(fewest, asked) && (isHarm || helps(fewest, baseline)) ? fewest : undefined;
   const ranked = selectOffers(helpful, undo, baseline);

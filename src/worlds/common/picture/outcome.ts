@@ -4,6 +4,7 @@ import type { WhySubject } from '#engine/narration/why.ts';
 import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
 import { microsToMs } from '#engine/simulation/kernel/time.ts';
 import type { Micros, TraceEntry, WorldTypes, WorldView } from '#engine/simulation/kernel/types.ts';
+import type { SeriesTone } from '#engine/simulation/metrics/metric.ts';
 import type { ProducerData } from '../model/producer.ts';
 import type { LeftoverCounter } from './leftovers.ts';
 import type { OutcomeWords } from './outcomeWords.ts';
@@ -50,6 +51,10 @@ export type Outcome<W extends WorldTypes = WorldTypes, MetricId extends string =
   /** The default is `noun` with an "s". */
   readonly plural?: string;
   readonly words?: OutcomeWords;
+  /** For a total that lags behind the picture: its meter shows this share instead, which is normal from `minShare` up. */
+  readonly gauge?: { readonly metricId: MetricId; readonly minShare: number };
+  /** Its meter charts these rates, instead of its total. */
+  readonly rates?: readonly { readonly metricId: MetricId; readonly label: string; readonly tone: SeriesTone }[];
   /** Replaces the metric's value. */
   read?(moment: PlaygroundMoment<W>): number;
   /** For a level whose meter holds its peak for a while: the level without that memory. */

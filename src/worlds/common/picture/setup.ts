@@ -28,6 +28,8 @@ export type Setup<
   /** The slider that a phone shows beside the first button. By default, the first slider. */
   readonly mainSliderId?: string;
   readonly fixes: readonly FixRow<W, Name>[];
+  /** The ids of rows whose fixes may work only together, so that *What would help* tries them together too. */
+  readonly fixPairs?: readonly (readonly [string, string])[];
   /** The scoreboard's columns. */
   readonly outcomes: readonly SetupOutcome<W, MetricId>[];
   /** The moves of *What would help* that neither choose a fix nor end a fault. */

@@ -7,7 +7,7 @@ import { defineCounters } from '#engine/simulation/metrics/counters.ts';
 import type { Metric, MetricIdOf } from '#engine/simulation/metrics/metric.ts';
 import { type Chart, createSeriesSelector } from '#engine/simulation/metrics/series.ts';
 import { count, metricValue } from '#engine/simulation/metrics/values.ts';
-import { QUEUE, type Route, USERS } from './protocol/messages.ts';
+import { DEPENDENCIES, type Dependency, QUEUE, type Route, USERS } from './protocol/messages.ts';
 import { countWaitingJobs } from './protocol/queue.machine.ts';
 import type { AnyEntry, View, WebApp } from './types.ts';
 
@@ -45,7 +45,12 @@ type Bucket = { readonly counts: Counts; readonly shares: Shares; readonly backl
 
 type Shares = { readonly [route in Route]: number };
 
+/** What may have set trouble off: a fault of a part or a traffic spike that has ended, or an import. */
+export type Trigger = Dependency | 'traffic' | 'import';
+
 export type WebAppTotals = {
+  /** The latest, until browsing has worked well after it. */
+  readonly trigger: { readonly kind: Trigger; readonly atMicros: Micros } | undefined;
   readonly counts: Counts;
   /** By route, whether each of its latest attempts succeeded, the oldest first. */
   readonly recent: { readonly [route in Route]: readonly boolean[] };
@@ -57,6 +62,8 @@ export type WebAppTotals = {
 const BUCKET_MICROS = 500_000;
 /** Rates and the shares of hits and waste cover two seconds. */
 const RATE_BUCKETS = 4;
+/** A site that works this long after a trigger has survived it. */
+const TRIGGER_MICROS = 20 * MICROS_PER_SECOND;
 /** How many attempts a route's share covers. At the usual traffic, that's one to three seconds. */
 const RECENT_ATTEMPTS: Shares = { view: 10, upload: 4, buy: 4 };
 
@@ -106,6 +113,22 @@ function countJobs(view: View): number {
   return queue ? countWaitingJobs(queue) + queue.unacked.length : 0;
 }
 
+function findTrigger(entry: AnyEntry): Trigger | undefined {
+  const { kind, data, address } = entry;
+  if (kind === 'jobsImported') return 'import';
+  if (kind === 'parameterChanged')
+    return data.name === 'arrivalRatePerSecond' && Number(data.value) < Number(data.was) ? 'traffic' : undefined;
+  const endsFault = kind === 'resumed' || kind === 'restarted' || (kind === 'slowed' && data.factor === 1);
+  return endsFault ? DEPENDENCIES.find((part) => part === address) : undefined;
+}
+
+function updateTrigger({ trigger, recent }: WebAppTotals, entry: AnyEntry): WebAppTotals['trigger'] {
+  const kind = findTrigger(entry);
+  if (kind !== undefined) return { kind, atMicros: entry.atMicros };
+  const isOld = trigger !== undefined && entry.atMicros - trigger.atMicros > TRIGGER_MICROS;
+  return isOld && !recent.view.includes(false) ? undefined : trigger;
+}
+
 function step(before: WebAppTotals, entry: AnyEntry, view: View): WebAppTotals {
   const totals = closeBuckets(before, entry.atMicros);
   let { recent, backlog } = totals;
@@ -135,7 +158,7 @@ function step(before: WebAppTotals, entry: AnyEntry, view: View): WebAppTotals {
       backlog = countJobs(view);
       break;
   }
-  return { counts, recent, backlog, buckets: totals.buckets };
+  return { counts, recent, backlog, buckets: totals.buckets, trigger: updateTrigger(totals, entry) };
 }
 
 function getValues(totals: WebAppTotals, nowMicros: Micros) {
@@ -188,8 +211,25 @@ const charts = createSeriesSelector<Bucket>({ stepMicros: BUCKET_MICROS, rateBuc
 
 export const webAppMetric: Metric<WebAppTotals, WebApp> = {
   id: 'webAppTotals',
-  entryKinds: [...counters.entryKinds, 'attemptFailed', 'jobQueued', 'jobsImported', 'crashed', 'diskWiped'],
-  start: { counts: counters.zero, recent: { view: [], upload: [], buy: [] }, backlog: 0, buckets: emptyVector() },
+  entryKinds: [
+    ...counters.entryKinds,
+    'attemptFailed',
+    'jobQueued',
+    'jobsImported',
+    'crashed',
+    'diskWiped',
+    'resumed',
+    'restarted',
+    'slowed',
+    'parameterChanged',
+  ],
+  start: {
+    counts: counters.zero,
+    recent: { view: [], upload: [], buy: [] },
+    backlog: 0,
+    buckets: emptyVector(),
+    trigger: undefined,
+  },
   step,
   getValues,
   series: (totals, nowMicros = 0) => charts(closeBuckets(totals, nowMicros).buckets),

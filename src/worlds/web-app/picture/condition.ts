@@ -19,7 +19,7 @@ export type Moment = PlaygroundMoment<WebApp>;
 
 export type RouteHealth = 'works' | 'shaky' | 'down';
 
-const MIN_WORKING_SHARE = 0.75;
+export const MIN_WORKING_SHARE = 0.75;
 const MAX_DOWN_SHARE = 0.3;
 /** A part is the bottleneck if it holds this share of the threads. */
 const MIN_HELD_SHARE = 0.5;

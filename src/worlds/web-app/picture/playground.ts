@@ -1,12 +1,28 @@
-import type { PlaygroundBase } from '../../common/picture/playground.ts';
-import { outageAlarm } from '../../common/picture/playgroundAlarms.ts';
-import { harmRules } from '../explanations/harms.ts';
+import type { PlaygroundAlarm, PlaygroundBase } from '../../common/picture/playground.ts';
+import { aboutProcess, outageAlarm } from '../../common/picture/playgroundAlarms.ts';
+import { FAILURE_IDS, harmRules } from '../explanations/harms.ts';
 import type { WebAppMetricId } from '../model/metrics.ts';
+import { BALANCER, ROUTES, type Route } from '../model/protocol/messages.ts';
 import type { WebApp } from '../model/types.ts';
+import { getHealth } from './condition.ts';
 import { webApp } from './setups/webApp.ts';
+import { describeTrouble, findCulprit } from './statusLine.ts';
+
+const routeAlarm = (route: Route): PlaygroundAlarm<WebApp, WebAppMetricId> => ({
+  tone: 'failed',
+  outcomeId: FAILURE_IDS[route],
+  isOutage: (moment) => route === 'view' && getHealth(moment, route) === 'down',
+  applies: (moment) => getHealth(moment, route) !== 'works',
+  describe: (_, moment) => describeTrouble(moment, route),
+  findSubject: (_, moment) => aboutProcess(findCulprit(moment, route) ?? BALANCER),
+});
 
 const base: PlaygroundBase<WebApp, WebAppMetricId> = {
-  alarms: [outageAlarm('balancer', 'load balancer', { isSingle: true }), outageAlarm('server', 'app server')],
+  alarms: [
+    outageAlarm('balancer', 'load balancer', { isSingle: true }),
+    outageAlarm('server', 'app server'),
+    ...ROUTES.map(routeAlarm),
+  ],
   caseFinders: {},
   harmRules,
   externalKinds: ['users'],

@@ -27,6 +27,14 @@ const BREAKS: Readonly<Record<string, Readonly<Record<string, Break>>>> = {
     // The backlog takes up to 6 s to raise its alarm.
     loss: { value: 0.3, shows: 'ready' },
   },
+  // A user waits 4 s before an attempt counts as failed.
+  'sandbox-web-app': {
+    'hang-payments': { shows: /wait for payments|Payments hangs/, extraSeconds: 3 },
+    'stall-database': { shows: /database/, extraSeconds: 3 },
+    'restart-cache': { shows: 'retries', extraSeconds: 5 },
+    import: { shows: /unfinished/ },
+    load: { value: 48, shows: 'retries', extraSeconds: 4 },
+  },
   'sandbox-slow-store': {
     outage: { shows: /photo store is down/ },
     slow: { value: 12, shows: 'leasesExpired', extraSeconds: 2 },

@@ -11,7 +11,7 @@ import type { Line, Meter } from '../../session/score/scoreReading.ts';
 import { useSession, useSessionStore } from '../../session/useSession.ts';
 import { askAboutScore } from './askAboutScore.ts';
 import styles from './Scoreboard.module.css';
-import { Sparkline } from './Sparkline.tsx';
+import { RateKey, Sparkline } from './Sparkline.tsx';
 import { chooseThirdMeter, type ThirdMeter } from './thirdMeter.ts';
 import { useFirstFit } from './useFirstFit.ts';
 import type { Score } from './useScore.ts';
@@ -21,6 +21,12 @@ const COUNTS = { laptop: [6, 5, 4, 3], phone: [3, 2] };
 
 const getId = ({ outcome }: Meter): string => outcome.id;
 const getFigure = (line: Line): number => line.at(-1)![1];
+
+/** What a meter shows of its run, or of the counterfactual. */
+const formatFigure = (meter: Meter, run: 'line' | 'counterfactualLine'): string =>
+  meter.gauge
+    ? `${Math.round(100 * getFigure(meter.gauge[run]))}%`
+    : formatOutcome(meter.outcome, getFigure(meter[run]));
 
 /** A playground's meters. Each is a button that asks *Why?* about its outcome. */
 export function Meters({ score }: { readonly score: Score }) {
@@ -96,18 +102,14 @@ function getPriority({ outcome, line, gain, isTrouble }: Meter, { win, asked }: 
   if (isTrouble) return 5;
   if (outcome.kind === 'done') return 4;
   if (gain !== 0) return 3;
-  if (outcome.limit === undefined && getFigure(line) === 0) return 0;
+  if (outcome.limit === undefined && !outcome.gauge && getFigure(line) === 0) return 0;
   return isFelt(outcome) ? 2 : 1;
 }
 
 /** "Lost 8, 17 without load shedding". */
-function describeMeter(
-  { outcome, line, counterfactualLine, gain }: Meter,
-  world: World,
-  counterfactualLabel: string,
-): string {
-  const own = `${applyTerms(world, outcome.label)} ${formatOutcome(outcome, getFigure(line))}`;
-  return gain === 0 ? own : `${own}, ${formatOutcome(outcome, getFigure(counterfactualLine))} ${counterfactualLabel}`;
+function describeMeter(meter: Meter, world: World, counterfactualLabel: string): string {
+  const own = `${applyTerms(world, meter.outcome.label)} ${formatFigure(meter, 'line')}`;
+  return meter.gain === 0 ? own : `${own}, ${formatFigure(meter, 'counterfactualLine')} ${counterfactualLabel}`;
 }
 
 type MeterButtonProps = {
@@ -124,9 +126,9 @@ type MeterButtonProps = {
 function MeterButton({ meter, label, description, counterfactualLabel, hasCounterfactual, hasLine }: MeterButtonProps) {
   const session = useSessionStore();
   const status = useWhyQuery()?.status;
-  const { outcome, line, counterfactualLine, gain, isTrouble } = meter;
-  const figure = getFigure(line);
-  const isQuiet = !isFelt(outcome) || (figure === 0 && gain === 0 && outcome.limit === undefined);
+  const { outcome, line, gauge, gain, isTrouble } = meter;
+  const figure = getFigure(gauge?.line ?? line);
+  const isQuiet = !isFelt(outcome) || (figure === 0 && gain === 0 && outcome.limit === undefined && !gauge);
   return (
     <button
       type="button"
@@ -140,10 +142,14 @@ function MeterButton({ meter, label, description, counterfactualLabel, hasCounte
       onMouseDown={(event) => event.preventDefault()}
       onClick={() => askAboutScore(session, outcome)}
     >
-      <span>{label}</span> <b>{formatOutcome(outcome, figure)}</b>{' '}
+      <span>
+        {label}
+        {hasLine && outcome.rates && <RateKey rates={outcome.rates} />}
+      </span>{' '}
+      <b>{formatFigure(meter, 'line')}</b>{' '}
       {hasCounterfactual && (
         <small>
-          {formatOutcome(outcome, getFigure(counterfactualLine))} <span>{counterfactualLabel}</span>
+          {formatFigure(meter, 'counterfactualLine')} <span>{counterfactualLabel}</span>
         </small>
       )}
       {hasLine && <Sparkline {...meter} />}

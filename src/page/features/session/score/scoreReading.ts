@@ -37,6 +37,10 @@ export type Meter = {
   /** Against the counterfactual: negative if worse, and 0 within chance. */
   readonly gain: number;
   readonly isTrouble: boolean;
+  /** For an outcome with a `gauge`: the share that the meter shows instead. */
+  readonly gauge?: Pick<Meter, 'line' | 'counterfactualLine'>;
+  /** For an outcome with `rates`, in their order. */
+  readonly rateLines?: readonly Line[];
 };
 
 /** What is wrong. */
@@ -75,8 +79,11 @@ export type ScoreReading = Findings & {
 /** Returns a function that reads all figures at one instant. While there is a counterfactual, that is its latest. */
 export function createScoreReader(session: Session, playground: Playground) {
   const { outcomes } = playground;
-  const labels = outcomes.map(({ label }) => label);
-  const sampler = new MetricSampler(labels, undefined, (world, run) => takeSample(world, outcomes, run).values);
+  const keys = outcomes.flatMap(({ label, gauge, rates = [] }) => [
+    label,
+    ...[gauge ?? [], rates].flat().map(({ metricId }) => metricId),
+  ]);
+  const sampler = new MetricSampler(keys, undefined, (world, run) => takeSample(world, outcomes, run).values);
   return (
     counterfactual?: CounterfactualResult,
     nowMicros = counterfactual?.samples.at(-1)?.atMicros ?? getScoreMicros(session.getState()),
@@ -154,7 +161,8 @@ function findWhatIsWrong({ outcomes, alarms }: Playground, state: SessionState, 
   const unserved = felt.find(({ kind }) => kind !== 'wrong');
   const servesNobody = outcomes.every((outcome) => outcome.kind !== 'done' || readAmount(outcome, periods.latest) <= 0);
   // If a state has stopped the service, the question is how to serve the clients again. Otherwise, it is how to end it.
-  const stateSubject = outage || servesNobody ? (unserved ?? measure) : (measure ?? unserved);
+  const asksAboutService = (outage || servesNobody) && measure?.kind !== 'failed';
+  const stateSubject = asksAboutService ? (unserved ?? measure) : (measure ?? unserved);
   const asked = isStateFirst
     ? stateSubject
     : ((condition && damage) ?? ongoingFirst ?? troubles[0] ?? remaining[0] ?? buildingUp ?? past);
@@ -212,19 +220,32 @@ function toMeter(
   counterfactual: CounterfactualResult | undefined,
   widthMicros: Micros,
 ): Meter {
-  const toLine = (run: readonly MetricSample[]): Line =>
+  const { gauge, rates } = outcome;
+  const toLine = (run: readonly MetricSample[], metricId?: string): Line =>
     run
-      .map((to) => [1 - (all.to.atMicros - to.atMicros) / widthMicros, readFigure(outcome, { ...all, to })] as const)
+      .map(
+        (to) =>
+          [
+            1 - (all.to.atMicros - to.atMicros) / widthMicros,
+            metricId ? to.values.get(metricId)! : readFigure(outcome, { ...all, to }),
+          ] as const,
+      )
       .filter(([x]) => x >= 0);
+  const toLines = (metricId?: string) => ({
+    line: toLine(samples, metricId),
+    counterfactualLine: toLine(counterfactual?.counterfactualSamples ?? [], metricId),
+  });
   return {
     outcome,
-    line: toLine(samples),
-    counterfactualLine: toLine(counterfactual?.counterfactualSamples ?? []),
+    ...toLines(),
+    ...(gauge && { gauge: toLines(gauge.metricId) }),
+    ...(rates && { rateLines: rates.map(({ metricId }) => toLine(samples, metricId)) }),
     gain: counterfactual?.differences.find((difference) => difference.outcome === outcome)?.gain ?? 0,
-    isTrouble:
-      findings.ongoing.includes(outcome) ||
-      findings.remaining.includes(outcome) ||
-      findings.condition?.alarm.outcomeId === outcome.id,
+    isTrouble: gauge
+      ? all.to.values.get(gauge.metricId)! < gauge.minShare
+      : findings.ongoing.includes(outcome) ||
+        findings.remaining.includes(outcome) ||
+        findings.condition?.alarm.outcomeId === outcome.id,
   };
 }
 

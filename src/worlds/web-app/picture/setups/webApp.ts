@@ -10,11 +10,13 @@ import type { WebAppMetricId } from '../../model/metrics.ts';
 import type { Route } from '../../model/protocol/messages.ts';
 import type { WebApp } from '../../model/types.ts';
 import { isPaymentsHanging, webAppActions } from '../../model/userActions.ts';
+import { MIN_WORKING_SHARE } from '../condition.ts';
 import { webAppDares } from './dares.ts';
 
 const failures = (route: Route, label: string, noun: string): SetupOutcome<WebApp, WebAppMetricId> => ({
   ...total('failed', FAILURE_IDS[route], label, noun, 'failed'),
   words: { event: '{} failed', noun },
+  gauge: { metricId: `${route}Share`, minShare: MIN_WORKING_SHARE },
   isOverload: true,
   leftovers: leftoversOf(
     fromEntries<WebApp>()(UNSERVED_KINDS, ({ data }) => (data.route === route ? data.itemId : [])),
@@ -41,6 +43,8 @@ export const webApp: Setup<WebApp, WebAppMetricId> = {
   fixes: [
     fixSwitch({
       id: 'budget',
+      group: 'Users',
+      detail: '10% of new requests',
       label: 'Retry budget',
       purpose:
         'A retry budget allows one retry for every ten new requests. It doesn’t clear requests that already wait.',
@@ -51,7 +55,9 @@ export const webApp: Setup<WebApp, WebAppMetricId> = {
     }),
     fixSwitch({
       id: 'servers',
-      label: 'Twice the servers',
+      group: 'App servers',
+      detail: '6 instead of 3',
+      label: 'More servers',
       subject: 'Doubling the app servers',
       purpose: 'More app servers bring more threads. Those fill up too if they all wait for the same part.',
       against: 'too few threads',
@@ -62,6 +68,7 @@ export const webApp: Setup<WebApp, WebAppMetricId> = {
     }),
     {
       id: 'timeouts',
+      group: 'App servers',
       label: 'Call timeout',
       against: 'a hung call',
       about: 'This decides how long a thread waits for the database, payments or the job queue.',
@@ -90,6 +97,8 @@ export const webApp: Setup<WebApp, WebAppMetricId> = {
     },
     fixSwitch({
       id: 'bulkhead',
+      group: 'App servers',
+      detail: '2 threads for payments',
       label: 'Bulkhead',
       subject: 'The bulkhead',
       purpose: 'A bulkhead lets only two threads of each server wait for payments. It doesn’t clear the queues.',
@@ -101,6 +110,8 @@ export const webApp: Setup<WebApp, WebAppMetricId> = {
     }),
     fixSwitch({
       id: 'async',
+      group: 'App servers',
+      detail: 'holds no thread',
       label: 'Async waiting',
       purpose: 'With async waiting, a request holds no thread while it waits. Then nothing limits the database’s load.',
       against: 'blocked threads',
@@ -110,6 +121,8 @@ export const webApp: Setup<WebApp, WebAppMetricId> = {
     }),
     fixSwitch({
       id: 'shed',
+      group: 'App servers',
+      detail: 'a queue of 2',
       label: 'Load shedding',
       purpose: 'Load shedding rejects a request if two already wait for a thread. It doesn’t free stuck threads.',
       against: 'overload',
@@ -119,6 +132,8 @@ export const webApp: Setup<WebApp, WebAppMetricId> = {
     }),
     fixSwitch({
       id: 'deadlines',
+      group: 'App servers',
+      detail: 'drop with under 1 s left',
       label: 'Deadlines',
       isPlural: true,
       purpose: 'Deadlines drop a request whose user is about to give up. They don’t free stuck threads.',
@@ -129,8 +144,10 @@ export const webApp: Setup<WebApp, WebAppMetricId> = {
     }),
     fixSwitch({
       id: 'database',
-      label: 'Twice the database',
-      subject: 'Doubling the database',
+      group: 'Database',
+      detail: '4 queries instead of 2',
+      label: 'Larger database',
+      subject: 'The larger database',
       purpose: 'A larger database runs four queries at a time. It doesn’t help while threads wait for payments.',
       against: 'too many queries',
       values: { cores: [2, 4] },
@@ -140,7 +157,8 @@ export const webApp: Setup<WebApp, WebAppMetricId> = {
     }),
     {
       id: 'workers',
-      label: 'Workers',
+      group: 'Database',
+      label: 'Job workers',
       against: 'a flood of jobs',
       about: 'This decides how many background jobs may use the database at a time.',
       options: [
@@ -173,6 +191,11 @@ export const webApp: Setup<WebApp, WebAppMetricId> = {
       ...total('done', 'served', 'Served', 'request', 'served'),
       words: { event: '{} {were} served', noun: 'request' },
       arrival: 'request',
+      rates: [
+        { metricId: 'arrivalsPerSecond', label: 'new', tone: 'neutral' },
+        { metricId: 'retriesPerSecond', label: 'retries', tone: 'failed' },
+        { metricId: 'servedPerSecond', label: 'served', tone: 'working' },
+      ],
     },
     failures('view', 'Browsing', 'view'),
     failures('upload', 'Uploading', 'upload'),
@@ -187,6 +210,12 @@ export const webApp: Setup<WebApp, WebAppMetricId> = {
       words: WORDS.backlog,
       describe: (count) => `${countedAre(count, 'job')} unfinished`,
     },
+  ],
+  // A fix that stops the cause leaves the abandoned requests in the queues.
+  fixPairs: [
+    ['bulkhead', 'deadlines'],
+    ['timeouts', 'deadlines'],
+    ['workers', 'deadlines'],
   ],
   dares: webAppDares,
 };

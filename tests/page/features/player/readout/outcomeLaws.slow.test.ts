@@ -141,6 +141,11 @@ const BALANCES: ByWorld<(books: Books) => Balance> = {
       ? // An app makes its own likes, so one counts from its commit.
         { created: books.count('rowCommitted'), counted: books.meters('Likes counted', 'Lost likes') }
       : balanceJobs(books),
+  // These are requests. No meter counts those in flight.
+  'web-app': ({ player, meters, count }) => ({
+    created: count('itemCreated'),
+    counted: meters('Served', 'Browsing', 'Uploading', 'Buying') + player.metric('inFlight'),
+  }),
 };
 
 const isSessionRequest = ({ operation }: TraceEntry['data']): boolean =>

@@ -56,3 +56,11 @@ test('a run without a harm keeps its picture instead of a chart', () => {
     chart: undefined,
   });
 });
+
+test.each([
+  ['retries&r=3&do=outage@9000.001', ['floor']],
+  ['retries&r=7&do=crash:worker-2@7000&t=12000', ['photo-store', 'floor', 'dead-letter-queue']],
+  ['stream&r=7&do=crash:consumer-2@10000&t=25000', ['producer']],
+])('the picture of %s leaves out the parts that its findings don’t involve', (keys, names) => {
+  expect(draft(keys).hiddenParts).toEqual(names);
+});

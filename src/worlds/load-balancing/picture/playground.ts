@@ -72,7 +72,7 @@ const base: PlaygroundBase<Distribution, DistributionMetricId> = {
     failures: (recent, moment) => aboutTypical(recent, ['workFailed', 'connectionFailed'], moment),
   },
   harmRules,
-  optionalParts: { policy: { parameters: ['dispatchPolicy'] } },
+  optionalParts: { policy: { kinds: ['dispatcher'], parameters: ['dispatchPolicy'] } },
   externalKinds: ['clients', 'results'],
 };
 

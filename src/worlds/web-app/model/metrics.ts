@@ -49,6 +49,8 @@ type Shares = { readonly [route in Route]: number };
 export type Trigger = Dependency | 'traffic' | 'import';
 
 export type WebAppTotals = {
+  /** The setting, as of the latest entry. */
+  readonly traffic: number;
   /** The latest, until browsing has worked well after it. */
   readonly trigger: { readonly kind: Trigger; readonly atMicros: Micros } | undefined;
   readonly counts: Counts;
@@ -113,17 +115,17 @@ function countJobs(view: View): number {
   return queue ? countWaitingJobs(queue) + queue.unacked.length : 0;
 }
 
-function findTrigger(entry: AnyEntry): Trigger | undefined {
+function findTrigger(entry: AnyEntry, trafficBefore: number): Trigger | undefined {
   const { kind, data, address } = entry;
   if (kind === 'jobsImported') return 'import';
   if (kind === 'parameterChanged')
-    return data.name === 'arrivalRatePerSecond' && Number(data.value) < Number(data.was) ? 'traffic' : undefined;
+    return data.name === 'arrivalRatePerSecond' && data.value < trafficBefore ? 'traffic' : undefined;
   const endsFault = kind === 'resumed' || kind === 'restarted' || (kind === 'slowed' && data.factor === 1);
   return endsFault ? DEPENDENCIES.find((part) => part === address) : undefined;
 }
 
-function updateTrigger({ trigger, recent }: WebAppTotals, entry: AnyEntry): WebAppTotals['trigger'] {
-  const kind = findTrigger(entry);
+function updateTrigger({ trigger, recent, traffic }: WebAppTotals, entry: AnyEntry): WebAppTotals['trigger'] {
+  const kind = findTrigger(entry, traffic);
   if (kind !== undefined) return { kind, atMicros: entry.atMicros };
   const isOld = trigger !== undefined && entry.atMicros - trigger.atMicros > TRIGGER_MICROS;
   return isOld && !recent.view.includes(false) ? undefined : trigger;
@@ -158,7 +160,14 @@ function step(before: WebAppTotals, entry: AnyEntry, view: View): WebAppTotals {
       backlog = countJobs(view);
       break;
   }
-  return { counts, recent, backlog, buckets: totals.buckets, trigger: updateTrigger(totals, entry) };
+  return {
+    counts,
+    recent,
+    backlog,
+    buckets: totals.buckets,
+    trigger: updateTrigger(totals, entry),
+    traffic: view.parameters.arrivalRatePerSecond,
+  };
 }
 
 function getValues(totals: WebAppTotals, nowMicros: Micros) {
@@ -229,6 +238,7 @@ export const webAppMetric: Metric<WebAppTotals, WebApp> = {
     backlog: 0,
     buckets: emptyVector(),
     trigger: undefined,
+    traffic: 0,
   },
   step,
   getValues,

@@ -1,6 +1,6 @@
 import { type Dare, needMore, needNo, typedConditions } from '../../../common/picture/dare.ts';
 import type { WebAppMetricId } from '../../model/metrics.ts';
-import { CACHE, DATABASE, DEPENDENCIES, PAYMENTS } from '../../model/protocol/messages.ts';
+import { CACHE, DATABASE, PAYMENTS } from '../../model/protocol/messages.ts';
 import type { View, WebApp } from '../../model/types.ts';
 import { findPartFault } from '../statusLine.ts';
 

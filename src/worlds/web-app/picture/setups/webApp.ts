@@ -42,18 +42,6 @@ export const webApp: Setup<WebApp, WebAppMetricId> = {
   sliders: [{ ...loadSlider<WebApp>({ min: 4, max: 48, step: 4 }, 'request'), label: 'Traffic' }],
   fixes: [
     fixSwitch({
-      id: 'budget',
-      group: 'Users',
-      detail: '10% of new requests',
-      label: 'Retry budget',
-      purpose:
-        'A retry budget allows one retry for every ten new requests. It doesn’t clear requests that already wait.',
-      against: 'a retry storm',
-      values: { retryBudget: [0, 0.1] },
-      improves: ALL_ROUTES,
-      fixIds: ['retry-budget'],
-    }),
-    fixSwitch({
       id: 'servers',
       group: 'App servers',
       detail: '6 instead of 3',
@@ -185,6 +173,18 @@ export const webApp: Setup<WebApp, WebAppMetricId> = {
         },
       ],
     },
+    fixSwitch({
+      id: 'budget',
+      group: 'Users',
+      detail: '10% of new requests',
+      label: 'Retry budget',
+      purpose:
+        'A retry budget allows one retry for every ten new requests. It doesn’t clear requests that already wait.',
+      against: 'a retry storm',
+      values: { retryBudget: [0, 0.1] },
+      improves: ALL_ROUTES,
+      fixIds: ['retry-budget'],
+    }),
   ],
   outcomes: [
     {

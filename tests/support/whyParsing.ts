@@ -49,7 +49,9 @@ export function parseAddresses(words: string, { byName }: RunSoFar): readonly Ad
   const rest = words
     .toLowerCase()
     .replace(/\b([a-z]+)s ((?:\d+(?:, | and )?)+)/g, (_, kind: string, numbers: string) => {
-      for (const number of numbers.match(/\d+/g)!) found.push(byName.get(`${kind} ${number}`) ?? `${kind}?${number}`);
+      // Several app servers are just “servers”.
+      for (const number of numbers.match(/\d+/g)!)
+        found.push(byName.get(`${kind} ${number}`) ?? byName.get(`app ${kind} ${number}`) ?? `${kind}?${number}`);
       return '';
     });
   for (const [name, address] of byName) if (new RegExp(`\\b${name}(?!\\d)`).test(rest)) found.push(address);

@@ -29,6 +29,8 @@ export type StepRules<W extends WorldTypes = WorldTypes> = {
   findDeferredMessage?(context: StepContext<W>): string | undefined;
   /** The fields that a learner's program wrote, if the message only wraps them. */
   findProgramFields?(message: MessageOf<W>): object | undefined;
+  /** The jobs that a message is about, if its fields `itemId`, `jobId`, `item` and `job` don't say that. */
+  listJobIds?(message: MessageOf<W>): readonly number[];
   /** The key facts that are running totals, which a step leaves out. */
   readonly counters: readonly string[];
   /** The message fields that a card folds. */

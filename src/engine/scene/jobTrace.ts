@@ -20,6 +20,8 @@ export type SpanDescription = {
   readonly heldBy?: Address;
   /** A process that the span waits for, and outlives. */
   readonly dependsOn?: Address | undefined;
+  /** It can go on after the job is done, as the work on an abandoned attempt does. The axis then covers it. */
+  readonly canOutlastJob?: true;
   /** How the job ends at this span. `resumed` takes back an earlier ending, as a redrive does. */
   readonly ending?: EndingKind | 'resumed';
   /** What it waits for whenever none of its children is open, given the child that ended last. */
@@ -62,7 +64,7 @@ export function getTraceAt(recorded: readonly Span[], now: EntryPosition, tracke
   const spans = tracked ? applyTrackedEnding(known, tracked) : known;
   const ending = findEnding(spans, tracked);
   const startMicros = spans[0]?.start.atMicros ?? now.atMicros;
-  const isInProgress = ending === undefined || spans.some(({ end, heldBy }) => !end && heldBy);
+  const isInProgress = ending === undefined || spans.some((span) => !span.end && (span.heldBy || span.canOutlastJob));
   const lastMicros = spans
     .filter((span) => span.ending !== undefined || (span.kind !== 'instant' && span.kind !== 'outage'))
     .reduce((latest, { start, end = start }) => Math.max(latest, end.atMicros), ending?.atMicros ?? startMicros);
@@ -75,8 +77,9 @@ export function getTraceAt(recorded: readonly Span[], now: EntryPosition, tracke
 /** Whether more follows the job's completion than the replies to the attempt that completed it. */
 function isRepeatedAfter(spans: readonly Span[], doneMicros: Micros): boolean {
   const remaining = spans.filter(({ end }) => end === undefined || end.atMicros >= doneMicros);
-  const isRepeat = ({ kind, ending, start }: Span) =>
-    start.atMicros > doneMicros && (kind === 'attempt' || kind === 'request' || ending !== undefined);
+  const isRepeat = ({ kind, ending, start, canOutlastJob }: Span) =>
+    canOutlastJob ||
+    (start.atMicros > doneMicros && (kind === 'attempt' || kind === 'request' || ending !== undefined));
   return remaining.some(isRepeat) || remaining.filter(({ kind }) => kind === 'attempt').length > 1;
 }
 

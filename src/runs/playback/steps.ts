@@ -155,7 +155,7 @@ function describeEntries(
     const own =
       rules.describe?.(entry, context) ??
       describeProgramCall(entry, context) ??
-      (sentence && describeLoss(entry, getJobNoun(world), context)) ??
+      (sentence && describeLoss(entry, getJobNoun(world), rules, context)) ??
       describeRestoredLink(entry, earlierRules, context);
     const decision = own === undefined ? sentence?.text : toSentence(world, own);
     if (decision === undefined) return [];
@@ -207,10 +207,10 @@ function describeProgramCall({ kind, address, data }: TraceEntry, { name }: Step
   return `${name(address)} calls ${data.name}`;
 }
 
-function describeLoss(entry: TraceEntry, jobNoun: string, { name }: StepContext): string | undefined {
+function describeLoss(entry: TraceEntry, jobNoun: string, rules: StepRules, { name }: StepContext): string | undefined {
   if (!isKind(entry, 'messageDropped')) return undefined;
   const { message, from, reason } = entry.data;
-  const jobs = listJobIds(message);
+  const jobs = (rules.listJobIds ?? listJobIds)(message);
   const about = jobs.length === 1 ? ` about ${jobNoun} ${jobs[0]}` : '';
   return `the ${formatMessageKind(message.kind)}${about} from ${name(from)} doesn’t reach ${name(entry.address)}, because ${LOSS_REASONS[reason]}`;
 }

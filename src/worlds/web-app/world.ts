@@ -6,6 +6,7 @@ import { webAppKernelWorld } from './model/kernelWorld.ts';
 import { webAppMetric } from './model/metrics.ts';
 import { webAppParameters } from './model/parameters.ts';
 import { processes } from './model/processes.ts';
+import { requestPlacesMetric } from './model/requestPlaces.ts';
 import type { WebApp } from './model/types.ts';
 import { webAppActions, webAppCommands } from './model/userActions.ts';
 
@@ -29,9 +30,10 @@ export const world: World<WebApp> = {
   roles: [{ name: 'any-server', sentence: 'An app server that is up, at random.' }],
   processes,
   kernel: webAppKernelWorld,
-  metrics: [webAppMetric, faultPeriodsMetric],
+  metrics: [webAppMetric, requestPlacesMetric, faultPeriodsMetric],
   panels: [],
   headline: (_, metrics) => `${metrics.get('served')?.value ?? 0} of ${metrics.get('arrivals')?.value ?? 0} served`,
   checkers: webAppCheckers,
+  tracedMessages: { request: 'messageSent' },
   describeEntry: describeWebAppEntry,
 };

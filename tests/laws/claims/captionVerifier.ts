@@ -7,7 +7,7 @@ export type CaptionVerifier = readonly [pattern: RegExp, check: (truth: GroundTr
 
 const NUMBERED = String.raw`(?:server|coordinator|worker|consumer|client|producer|app)s? \d+(?:(?:, | and )\d+)*`;
 const NAMED =
-  'the (?:queue|broker|coordinator|producer|album|storage|load balancer|clients|lock service|job board|result store|photo store|dead-letter queue|database|web app|relay|worker(?!s))';
+  'the (?:queue|broker|coordinator|producer|album|storage|load balancer|clients|lock service|job board|result store|photo store|dead-letter queue|database|web app|relay|users|balancer|cache|payments|job queue|worker pool|worker(?!s))';
 const PROCESSES = `(?:${NUMBERED}|${NAMED})`;
 
 /** In `wording`, `@` captures a list of processes, and `#` a number. */
@@ -24,6 +24,8 @@ export const parseProcesses = (text: string): Address[] =>
   [...text.toLowerCase().matchAll(new RegExp(PROCESSES, 'g'))].flatMap(([name]) => {
     if (name === 'the queue' || name === 'the job board') return 'broker';
     if (name === 'the load balancer') return 'dispatcher';
+    if (name === 'the job queue') return 'queue';
+    if (name === 'the worker pool') return 'workers';
     if (name === 'the album') return 'results';
     if (name.startsWith('the ')) return name.slice(4).replaceAll(' ', '-');
     return name.match(/\d+/g)!.map((number) => `${name.split(' ')[0]!.replace(/s$/, '')}-${number}`);

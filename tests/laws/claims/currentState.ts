@@ -19,7 +19,7 @@ const WORK_DEPENDENCIES: { readonly [world: string]: readonly [kind: string, ...
 /** The labels of a partition's sides that are false. */
 export function findFalseSideLabels(world: World, { view }: Simulation, truth: GroundTruth): string[] {
   // These worlds mark the processes that are cut off, and label no sides.
-  if (world.id === 'streams' || world.id === 'shared-state') return [];
+  if (['streams', 'shared-state', 'web-app'].includes(world.id)) return [];
   const rule = view.rules().find((one) => one.kind === 'partition');
   const fold = (): never => {
     throw new Error('a side needs no fold');

@@ -10,6 +10,7 @@ import { hasWrongPlural } from './plurals.ts';
 import { replicatedQueueVerifiers } from './replicatedQueue.ts';
 import { sharedStateVerifiers } from './sharedState.ts';
 import { streamsVerifiers } from './streams.ts';
+import { toAddressWords, webAppVerifiers } from './webApp.ts';
 import { workQueueVerifiers } from './workQueue.ts';
 
 const VERIFIERS: { readonly [world: string]: readonly CaptionVerifier[] } = {
@@ -19,6 +20,7 @@ const VERIFIERS: { readonly [world: string]: readonly CaptionVerifier[] } = {
   'replicated-queue': replicatedQueueVerifiers,
   streams: streamsVerifiers,
   'shared-state': sharedStateVerifiers,
+  'web-app': webAppVerifiers,
 };
 
 /** Their text comes from the event log or the scenario, not from a caption rule. */
@@ -43,10 +45,11 @@ export function findFalseCaptions(scenario: Scenario, captions: readonly Caption
     const wording = ['work-queue', 'leader-election', 'streams', 'shared-state'].includes(scenario.world)
       ? text.replaceAll(/(?<=the )album/gi, 'result store')
       : text;
-    let readings = getReadings(wording, run.runUntil(atMs)).map((reading) =>
-      verifiers.flatMap(([pattern, check]) =>
-        [...reading.matchAll(pattern)].map(([clause, ...groups]) => ({ clause, groups, check })),
-      ),
+    let readings = getReadings(scenario.world === 'web-app' ? toAddressWords(text) : wording, run.runUntil(atMs)).map(
+      (reading) =>
+        verifiers.flatMap(([pattern, check]) =>
+          [...reading.matchAll(pattern)].map(([clause, ...groups]) => ({ clause, groups, check })),
+        ),
     );
     if (!readings[0]?.length) return `No verifier for “${text}”`;
     if (hasWrongPlural(text)) return `Wrong plural in “${text}”`;

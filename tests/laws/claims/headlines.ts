@@ -317,6 +317,7 @@ export const EXPECTED_HEADLINES: { readonly [world: string]: { readonly [id: str
   'replicated-queue': replicatedQueue,
   streams,
   'shared-state': sharedState,
+  'web-app': { served: (truth) => [truth.jobs('requestAnswered').size, truth.jobs('itemCreated').size] },
 };
 
 /** Call after each event: updates the leaderless and split-brain periods, and the replicated queue's finished jobs. */

@@ -13,6 +13,7 @@ import type { InvariantOracles } from './verdicts/oracle.ts';
 import { replicatedQueueOracles } from './verdicts/replicatedQueue.ts';
 import { sharedStateOracles } from './verdicts/sharedState.ts';
 import { streamsOracles } from './verdicts/streams.ts';
+import { webAppOracles } from './verdicts/webApp.ts';
 import { raftWithoutRules } from './verdicts/withoutRules.ts';
 import { workQueueOracles } from './verdicts/workQueue.ts';
 
@@ -23,6 +24,7 @@ const ORACLES: { readonly [world: string]: InvariantOracles } = {
   'replicated-queue': replicatedQueueOracles,
   streams: streamsOracles,
   'shared-state': sharedStateOracles,
+  'web-app': webAppOracles,
 };
 
 /** A slider can make a run ten times as busy, so stop after this many events. */

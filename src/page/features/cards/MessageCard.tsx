@@ -13,7 +13,7 @@ import { performAtPlayhead } from '../session/actions.ts';
 import { askWhy } from '../session/askWhy.ts';
 import { hasElections } from '../session/cards/elections.ts';
 import { openCard } from '../session/cards/openCard.ts';
-import { stepToArrival } from '../session/steps/stepActions.ts';
+import { getStepRules, stepToArrival } from '../session/steps/stepActions.ts';
 import { useFrame, useSessionStore } from '../session/useSession.ts';
 import { useCanInjectFaults } from '../stage/tools/toolStore.ts';
 import { CardHead } from './CardHead.tsx';
@@ -77,7 +77,7 @@ export function MessageCard({ id }: { readonly id: number }) {
             Why was it sent?
           </Button>
           {hasElections({ world, scenario }) && <MessageElection id={id} record={record} />}
-          {listJobIds(message)
+          {(getStepRules(session).listJobIds ?? listJobIds)(message)
             .slice(0, MAX_JOB_LINKS)
             .map((jobId) => (
               <Button key={jobId} kind="plain" onClick={() => openCard(session, { kind: 'job', id: jobId })}>

@@ -33,7 +33,8 @@ const REFRESH_INTERVAL_MS = 400;
 /** What a process is for, knows, waits for and has last decided, and how to break it. */
 export function ProcessCard({ address }: { readonly address: Address }) {
   const session = useSessionStore();
-  const { view } = useFrame(REFRESH_INTERVAL_MS);
+  const frame = useFrame(REFRESH_INTERVAL_MS);
+  const { view } = frame;
   const isWithheld = useSession(isBetOpen);
   useCloseAtVerdict();
   const { world, scenario, viewMicros: nowMicros } = session.getState();
@@ -51,7 +52,7 @@ export function ProcessCard({ address }: { readonly address: Address }) {
     );
 
   const machine = getMachineProcess(process)?.machine;
-  const contents = findQueueContents(world, view, address);
+  const contents = findQueueContents(world, frame, address);
   // Jobs with buttons stand above the sentences, whose height changes.
   const hasJobActions = contents?.some(({ actions }) => actions !== undefined);
   function explain(): void {

@@ -1,8 +1,9 @@
 import { capitalize } from '#common/utils/text.ts';
-import type { Address, WorldView } from '#engine/simulation/kernel/types.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
 import type { JobAction, JobLocation, ListedJob } from '#engine/simulation/metrics/jobLocations.ts';
 import { getJobName, withDisplayNames } from '#engine/simulation/scenarios/names.ts';
 import type { World } from '#engine/simulation/scenarios/types.ts';
+import type { Frame } from '#runs/playback/types.ts';
 import { findPlaygroundBase } from '../../state/worldModules.ts';
 import { Button } from '../../ui/index.ts';
 import { performAtPlayhead } from '../session/actions.ts';
@@ -13,10 +14,10 @@ import { useCanInjectFaults } from '../stage/tools/toolStore.ts';
 import styles from './QueueList.module.css';
 
 /** What a queue or the dead-letter queue holds. Undefined for any other process. */
-export function findQueueContents(world: World, view: WorldView, address: Address): readonly JobLocation[] | undefined {
+export function findQueueContents(world: World, frame: Frame, address: Address): readonly JobLocation[] | undefined {
   const queues = findPlaygroundBase(world.id)?.queues;
-  const kind = view.process(address)?.kind;
-  return kind !== undefined && queues?.kinds.includes(kind) ? queues.list(address, view) : undefined;
+  const kind = frame.view.process(address)?.kind;
+  return kind !== undefined && queues?.kinds.includes(kind) ? queues.list(address, frame) : undefined;
 }
 
 /** The jobs in a queue, with why they are there and what the user can do with them. */

@@ -93,7 +93,7 @@ export function getProcessCommands(state: RunState): readonly Command[] {
   const { view } = state.frame;
   const queues = findPlaygroundBase(world.id)?.queues;
   return view.addresses().flatMap((address) => {
-    const locations = queues?.kinds.includes(view.process(address)!.kind) ? queues.list(address, view) : [];
+    const locations = queues?.kinds.includes(view.process(address)!.kind) ? queues.list(address, state.frame) : [];
     return [
       ...(['kill', 'freeze', 'slow'] as const).map((tool) => getToolEffect(tool, state, address)),
       ...getNodeActions(world, view, address),

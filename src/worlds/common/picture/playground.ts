@@ -32,7 +32,10 @@ export type PlaygroundBase<
   /** The kinds of process whose jobs a click lists, and what such a process holds. */
   readonly queues?: {
     readonly kinds: readonly Kind[];
-    list(address: Address, view: WorldView<W>): readonly JobLocation[];
+    list(
+      address: Address,
+      frame: { readonly view: WorldView<W>; fold<State>(id: string): State },
+    ): readonly JobLocation[];
   };
 };
 

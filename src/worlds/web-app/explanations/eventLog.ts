@@ -1,5 +1,6 @@
 import { formatMs } from '#common/format/duration.ts';
 import { formatCounted } from '#common/format/format.ts';
+import { withArticle } from '#common/utils/text.ts';
 import { createKernelEntryFormatter, createSentence, type DroppedMessage } from '#engine/narration/kernelSentences.ts';
 import { microsToMs } from '#engine/simulation/kernel/time.ts';
 import type { WorldView } from '#engine/simulation/kernel/types.ts';
@@ -8,7 +9,7 @@ import type { Sentence } from '#engine/simulation/scenarios/types.ts';
 import { webAppParameters } from '../model/parameters.ts';
 import { processes } from '../model/processes.ts';
 import type { DropReason } from '../model/protocol/facts.ts';
-import type { Route, WebAppMessage } from '../model/protocol/messages.ts';
+import { findRequest, type Route, type WebAppMessage } from '../model/protocol/messages.ts';
 import type { AnyEntry, WebApp } from '../model/types.ts';
 
 /** What users call one request of each kind. */
@@ -30,9 +31,8 @@ const DROPS: { readonly [reason in DropReason]: string } = {
 export const nameOf = createNamer(processes);
 
 function describeMessage(message: WebAppMessage): DroppedMessage {
-  if (!('request' in message) || message.request.route === 'job')
-    return { level: 'detail', words: message.kind, about: '' };
-  const itemId = message.request.id;
+  const itemId = findRequest(message)?.id;
+  if (itemId === undefined) return { level: 'detail', words: message.kind, about: '' };
   return { level: 'trouble', words: message.kind, about: ` about request ${itemId}`, itemId };
 }
 
@@ -47,10 +47,7 @@ export function describeWebAppEntry(entry: AnyEntry, view?: WorldView): Sentence
   const say = (level: Sentence['level'], text: string) => createSentence(level, text, itemId);
   switch (kind) {
     case 'itemCreated':
-      return say(
-        'detail',
-        `a user sends ${subject}, ${data.route === 'upload' ? 'an' : 'a'} ${ROUTE_NOUNS[data.route]}`,
-      );
+      return say('detail', `a user sends ${subject}, ${withArticle(ROUTE_NOUNS[data.route])}`);
     case 'attemptFailed':
       return say(
         'trouble',
@@ -95,7 +92,7 @@ export function describeWebAppEntry(entry: AnyEntry, view?: WorldView): Sentence
     case 'breakerOpened':
       return say('trouble', `${process} opens its circuit breaker for payments${data.isAgain ? ' again' : ''}`);
     case 'breakerClosed':
-      return say('milestone', `${process} closes its circuit breaker, because payments has answered`);
+      return say('milestone', `${process} closes its circuit breaker, because the payment provider has answered`);
     case 'cacheRead':
       return say('detail', `the cache ${data.isHit ? 'has' : 'doesn’t have'} the photo for ${subject}`);
     case 'queryStarted':

@@ -1,6 +1,6 @@
 import { captionRules } from './captions.ts';
 import { procedures } from './failures/procedures.ts';
-import { reasons } from './why.ts';
+import { reasons } from './why/index.ts';
 
 const commandPhrases = {
   import: ['importing {count} jobs', 'an import of {count} jobs began'],

@@ -25,5 +25,5 @@ export const processes: readonly ProcessDescription<WebApp>[] = [
   { kind: 'database', label: 'database', process: database },
   { kind: 'payments', label: 'payment provider', synonyms: ['payments'], process: payments },
   { kind: 'queue', label: 'job queue', process: queue },
-  { kind: 'workers', label: 'workers', process: workers },
+  { kind: 'workers', label: 'worker pool', synonyms: ['workers'], process: workers },
 ];

@@ -3,6 +3,7 @@ import { aboutProcess, outageAlarm } from '../../common/picture/playgroundAlarms
 import { FAILURE_IDS, harmRules } from '../explanations/harms.ts';
 import type { WebAppMetricId } from '../model/metrics.ts';
 import { BALANCER, ROUTES, type Route } from '../model/protocol/messages.ts';
+import { listHeldRequests } from '../model/requestPlaces.ts';
 import type { WebApp } from '../model/types.ts';
 import { getHealth } from './condition.ts';
 import { webApp } from './setups/webApp.ts';
@@ -26,6 +27,7 @@ const base: PlaygroundBase<WebApp, WebAppMetricId> = {
   caseFinders: {},
   harmRules,
   externalKinds: ['users'],
+  queues: { kinds: ['server', 'database', 'payments', 'queue'], list: listHeldRequests },
 };
 
 export const playgrounds = [{ ...base, ...webApp }];

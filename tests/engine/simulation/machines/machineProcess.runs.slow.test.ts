@@ -21,15 +21,20 @@ import * as broker from '#worlds/streams/model/protocol/broker.machine.ts';
 import * as consumer from '#worlds/streams/model/protocol/consumer.machine.ts';
 import * as coordinator from '#worlds/streams/model/protocol/coordinator.machine.ts';
 import { world as streams } from '#worlds/streams/world.ts';
+import { world as webApp } from '#worlds/web-app/world.ts';
 import * as queue from '#worlds/work-queue/model/protocol/index.ts';
 import { world as workQueue } from '#worlds/work-queue/world.ts';
 import { compareWithXState } from '../../../support/compareWithXState.ts';
 
-const EXPORTED = [queue, sharing, raft, broker, consumer, coordinator, app, database, jobQueue].flatMap(
+const WEB_APP = webApp.processes.flatMap((one) =>
+  'process' in one ? [one.process, (one.process as MachineProcess<unknown>).machine] : [],
+);
+
+const EXPORTED = [queue, sharing, raft, broker, consumer, coordinator, app, database, jobQueue, WEB_APP].flatMap(
   (protocol): readonly unknown[] => Object.values(protocol),
 );
 
-/** The machines of the queue, of shared work, of Raft, of streams and of shared state. */
+/** The machines of the queue, of shared work, of Raft, of streams, of shared state and of the web app. */
 const MACHINES = EXPORTED.filter((one) => one instanceof StateMachine);
 
 /** Of viewing time, so a scenario that plays faster is compared for longer. */
@@ -180,6 +185,11 @@ describe('every machine matches XState at every step of a full run', () => {
   it('apps that lose their transactions, and are scaled in', () => {
     const parameters = { ...getDefaultParameters(sharedState), claiming: 'forUpdate', idleTimeoutMs: 1_000 };
     compare(sharedState.kernel, parameters, 7, setParametersAt(15_000, { apps: 1 }), 20_000);
+  });
+
+  it('a web app whose queues fill up, and whose servers are scaled in', () => {
+    const parameters = { ...getDefaultParameters(webApp), queryMs: 900, queueLimit: 3 };
+    compare(webApp.kernel, parameters, 7, setParametersAt(15_000, { servers: 1 }), 30_000);
   });
 
   it('has covered every stable state of every machine', () => {

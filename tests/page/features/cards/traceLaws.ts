@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import type { EndingKind, JobTrace, TraceRow } from '#engine/scene/jobTrace.ts';
+import type { TraceEntry } from '#engine/simulation/kernel/types.ts';
 import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import { readJobTrace } from '#page/features/session/cards/jobTraces.ts';
 import { loadWorldCards } from '#page/features/session/cards/worldCards.ts';
@@ -40,6 +41,13 @@ const METERS: ByWorld<Partial<Record<MetricId, Count>>> = {
   'replicated-queue': { jobsDone: done, deadLetters: endings('deadLettered'), acknowledgedLost: lost },
   streams: { completions: done, duplicates, lost, deadLetters },
   'shared-state': { jobsDone: done, duplicates, forgotten: lost },
+  'web-app': {
+    served: done,
+    rejected: endings('rejected'),
+    failed: endings('failed'),
+    abandoned: ({ ending }) => Number(ending?.kind === 'timedOut' || ending?.kind === 'unconfirmed'),
+    retries: (trace) => Math.max(0, requests(trace) - 1),
+  },
 };
 
 export async function openAt(preset: string, atMs: number, script?: readonly ScenarioEntry[]): Promise<Session> {
@@ -64,12 +72,18 @@ export async function openWithFaults(preset: string, first: 'crash' | 'pause'): 
   return openAt(preset, script.at(-1)!.atMs + 15_000, script);
 }
 
+const FIRST_CALLS = ['view cache', 'upload database', 'buy payments'];
+
+/** In the web app, a request's work begins with its first call. */
+const startsWork = (kind: string, { route, target }: TraceEntry['data']): boolean =>
+  kind === 'workStarted' || (kind === 'callStarted' && FIRST_CALLS.includes(`${route} ${target}`));
+
 /** Reads the jobs and their attempts from a replay, and so independently of the event log. */
 function countAttemptsByJob(session: Session): ReadonlyMap<number, number> {
   const counts = new Map<number, number>();
   session.history().replay(-1, session.getState().frame.eventCount, ({ kind, data }) => {
     const job = data.itemId ?? data.jobId ?? (data.operation as { jobId?: number } | undefined)?.jobId;
-    if (typeof job === 'number') counts.set(job, (counts.get(job) ?? 0) + Number(kind === 'workStarted'));
+    if (typeof job === 'number') counts.set(job, (counts.get(job) ?? 0) + Number(startsWork(kind, data)));
   });
   return counts;
 }

@@ -203,7 +203,7 @@ test('a participant redrives one dead letter', async () => {
   const { command } = view
     .addresses()
     .filter((address) => queues!.kinds.includes(view.process(address)!.kind))
-    .flatMap((address) => queues!.list(address, view).flatMap(({ jobs }) => jobs))
+    .flatMap((address) => queues!.list(address, session.getState().frame).flatMap(({ jobs }) => jobs))
     .find(({ action }) => action?.command.do === 'redrive')!.action!;
   expect(send(session, command)).toBe('sent job 24 back');
   expect(session.getState().scenario.script.at(-1)).toMatchObject(command);

@@ -42,7 +42,7 @@ export const MAX_MISSED_PINGS = 2;
 
 const PING_TIMER: Effect = { kind: 'startTimer', name: 'ping', afterMicros: msToMicros(PING_INTERVAL_MS) };
 
-const listServers = ({ servers }: Params): Address[] =>
+export const listServers = ({ servers }: Params): Address[] =>
   Array.from({ length: servers }, (_, index) => createAddress('server', index + 1));
 
 export const isInRotation = ({ unanswered }: BalancerData, server: Address): boolean =>

@@ -42,7 +42,7 @@ type Result = ResultOf<DatabaseSpec>;
 
 const JOB_COST_FACTOR = 1.5;
 
-const countRunning = ({ running }: Pick<DatabaseData, 'running'>): number => running.filter(Boolean).length;
+export const countRunning = ({ running }: Pick<DatabaseData, 'running'>): number => running.filter(Boolean).length;
 
 /** How many times longer a query takes if it starts while this many are open, itself included. */
 export const getSlowdown = (openCount: number, { contention, cores }: Params): number =>

@@ -74,6 +74,15 @@ export type WebAppMessage =
   | JobMessage
   | AckMessage;
 
+/** The user's request that a message is about. A background job has numbers of its own. */
+export const findRequest = (message: WebAppMessage): Request | undefined =>
+  'request' in message && message.request.route !== 'job' ? message.request : undefined;
+
+export function listRequestIds(message: WebAppMessage): readonly number[] {
+  const request = findRequest(message);
+  return request ? [request.id] : [];
+}
+
 export type ImportCommand = Readonly<{ do: 'import'; count: number }>;
 /** Takes the cache down for a time. It returns empty. */
 export type RestartCacheCommand = Readonly<{ do: 'restartCache'; forMs: number }>;

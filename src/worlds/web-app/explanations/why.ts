@@ -1,3 +1,0 @@
-// @ts-nocheck
-// PLACEHOLDER
-export const reasons = { entry: {} };

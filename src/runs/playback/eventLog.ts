@@ -8,20 +8,43 @@ import type { EventLogRow, SessionActions } from './types.ts';
  * every keyframe would exhaust the memory budget.
  */
 export class EventLog {
-  private readonly allRows: EventLogRow[] = [];
+  private allRows: EventLogRow[] = [];
   /** Index by job, because the stage queries the selected job's rows on every frame. */
   private readonly rowsByItem = new Map<number | undefined, EventLogRow[]>();
 
   /** What jobs' traces are read from, without a replay: the described entries, all facts, and some messages. */
-  readonly entries: TraceEntry[] = [];
+  entries: TraceEntry[] = [];
+  /** Whether it has forgotten older entries. */
+  isPruned = false;
 
-  constructor(private readonly tracedMessages: NonNullable<World['tracedMessages']> = {}) {}
+  constructor(
+    private readonly tracedMessages: NonNullable<World['tracedMessages']> = {},
+    private readonly maxEntries = Number.POSITIVE_INFINITY,
+  ) {}
 
   add(entry: TraceEntry, sentence: EventLogRow['sentence'] | undefined): void {
+    if (this.entries.length >= this.maxEntries) this.prune();
     if (sentence !== undefined || this.isTraced(entry)) this.entries.push(entry);
-    if (sentence === undefined) return;
-    const row = { entry, sentence };
-    const { itemId } = sentence;
+    if (sentence !== undefined) this.addRow({ entry, sentence });
+  }
+
+  /** Of the older half, keeps only what happened to the whole system, and no more of that than a quarter of the limit. */
+  private prune(): void {
+    const recent = this.entries.slice(this.entries.length >> 1);
+    const isRecent = ({ entry }: EventLogRow) => entry.id >= recent[0]!.id;
+    const kept = this.allRows
+      .filter((row) => !isRecent(row) && row.sentence.itemId === undefined && row.sentence.level !== 'detail')
+      .slice(-Math.ceil(this.maxEntries / 4));
+    const rows = [...kept, ...this.allRows.filter(isRecent)];
+    this.entries = [...kept.map(({ entry }) => entry), ...recent];
+    this.allRows = [];
+    this.rowsByItem.clear();
+    for (const row of rows) this.addRow(row);
+    this.isPruned = true;
+  }
+
+  private addRow(row: EventLogRow): void {
+    const { itemId } = row.sentence;
     const itemRows = this.rowsByItem.get(itemId) ?? [];
     this.rowsByItem.set(itemId, itemRows);
     itemRows.push(row);

@@ -50,6 +50,7 @@ export type HistoryOptions = {
   /** Describes a trace entry for the event log. Without it, the log stays empty. */
   readonly describeEntry?: World['describeEntry'];
   readonly tracedMessages?: World['tracedMessages'];
+  readonly maxLoggedEntries?: World['maxLoggedEntries'];
   /** Wall clock in milliseconds. Affects keyframe spacing and time budgets, never the run's outcome. */
   readonly now: () => number;
   /** Memory limit for all keyframes, in bytes. Defaults to 20 MB. */
@@ -145,7 +146,7 @@ export class History {
     this.spacing = options.keyframeEvents ?? INITIAL_SPACING_EVENTS;
     this.minSpacing = options.keyframeEvents ?? MIN_SPACING_EVENTS;
     this.script = options.script;
-    this.eventLog = new EventLog(options.tracedMessages);
+    this.eventLog = new EventLog(options.tracedMessages, options.maxLoggedEntries);
     const { describeEntry, hash } = options;
     this.frontier = this.simulate({
       folds: this.folds,

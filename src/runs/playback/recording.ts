@@ -114,6 +114,7 @@ export class Recording {
       folds,
       describeEntry: this.options.skipsEventLog ? undefined : world.describeEntry,
       tracedMessages: world.tracedMessages,
+      maxLoggedEntries: world.maxLoggedEntries,
       now: this.now,
       hash: this.options.hash,
     });

@@ -35,5 +35,7 @@ export const world: World<WebApp> = {
   headline: (_, metrics) => `${metrics.get('served')?.value ?? 0} of ${metrics.get('arrivals')?.value ?? 0} served`,
   checkers: webAppCheckers,
   tracedMessages: { request: 'messageSent' },
+  // An outage logs about 15,000 entries a minute.
+  maxLoggedEntries: 200_000,
   describeEntry: describeWebAppEntry,
 };

@@ -27,6 +27,8 @@ export type LaneDescription<W extends WorldTypes = WorldTypes> = {
   getStatus(process: ProcessView<W>): LaneStatus | undefined;
   /** The jobs that a message carries or refers to. A world that has this opens with one job's path in front. */
   getJobIds?(message: MessageOf<W>): readonly number[];
+  /** Replaces the scene's appearance, where that doesn't say which job a message carries. */
+  getLaneAppearance?(message: MessageOf<W>): MessageAppearance | undefined;
   /** The legend: each message symbol, with its label. `isUsed` is for one that only some runs have. */
   readonly legend: readonly {
     readonly appearance: MessageAppearance;
@@ -37,5 +39,5 @@ export type LaneDescription<W extends WorldTypes = WorldTypes> = {
   readonly words?: readonly { readonly word: string; readonly means: string }[];
 };
 
-/** What the space-time diagram needs from a world. Messages look the same as in the scene. */
+/** What the space-time diagram needs from a world. By default, messages look the same as in the scene. */
 export type LaneWorld = LaneDescription & Pick<SceneDescription, 'getMessageAppearance' | 'getFaults' | 'read'>;

@@ -145,7 +145,9 @@ export class TraceSegment {
   }
 
   private getAppearance(message: Message, from: Address, view: WorldView): MessageAppearance | undefined {
-    const appearance = this.world.getMessageAppearance(message, from, view);
+    const appearance = this.world.getLaneAppearance
+      ? this.world.getLaneAppearance(message)
+      : this.world.getMessageAppearance(message, from, view);
     if (appearance === undefined) return undefined;
     const key = JSON.stringify(appearance);
     const known = this.appearances.get(key);

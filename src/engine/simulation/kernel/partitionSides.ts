@@ -6,12 +6,13 @@ export const isClientAddress = (address: Address): boolean => /^(client|producer
 const isServerAddress = (address: Address): boolean => address.startsWith('server');
 
 /**
- * The side of a partition from which the others are cut off: the one with the most servers or, in a system without
- * servers, with the most processes other than clients. The last wins a tie, because actions list their target first.
+ * The side of a partition from which the others are cut off: the one with the most servers of a cluster, or else
+ * with the most processes other than clients. The last wins a tie, because actions list their target first.
  */
 export function findMainSide(sides: readonly Side[]): Side | undefined {
-  const hasServers = sides.some((side) => side.some(isServerAddress));
-  const isCounted = (address: Address) => (hasServers ? isServerAddress(address) : !isClientAddress(address));
+  // The servers behind a load balancer need no majority.
+  const isCluster = sides.flat().some(isServerAddress) && !sides.flat().includes('balancer');
+  const isCounted = (address: Address) => (isCluster ? isServerAddress(address) : !isClientAddress(address));
   return sides
     .filter((side) => side.length > 0)
     .sort((a, b) => a.filter(isCounted).length - b.filter(isCounted).length)

@@ -346,6 +346,8 @@ export type World<W extends WorldTypes = WorldTypes> = WorldModel<W> & {
   describeEntry(entry: TraceEntry<W>, view?: WorldView, parameters?: W['params']): Sentence | undefined;
   /** By kind of message, the entry that a job's trace needs. The page keeps no others, to save memory. */
   readonly tracedMessages?: Readonly<Record<string, 'messageSent' | 'messageDelivered'>>;
+  /** Beyond this many entries, the page's event log forgets the older half, except for faults and actions. */
+  readonly maxLoggedEntries?: number;
 };
 
 export type Sentence = {

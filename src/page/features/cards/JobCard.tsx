@@ -52,6 +52,9 @@ export function JobCard({ id }: { readonly id: number }) {
       <>
         <CardHead title={capitalize(name)} note="" />
         <p>{`There is no ${name} at this point in the run.`}</p>
+        {session.history().eventLog.isPruned && (
+          <p>Or it’s too old, because a run this long keeps only its recent traces.</p>
+        )}
       </>
     );
   return (

@@ -8,6 +8,15 @@ import type { WebApp } from '../model/types.ts';
 
 const rule = createRuleBuilder<WebApp>();
 
+/** A server that was told to restart hasn't crashed. */
+function skipRestarts(fault: CaptionRule): CaptionRule {
+  if (fault.id !== 'crashed') return fault;
+  return {
+    ...fault,
+    priority: (entry, run) => (run.view.process(entry.address)?.stop ? undefined : fault.priority(entry, run)),
+  };
+}
+
 export const captionRules: readonly CaptionRule[] = [
   rule({
     id: 'serversRestarted',
@@ -15,7 +24,7 @@ export const captionRules: readonly CaptionRule[] = [
     priority: ({ data }) => (data.command.do === 'restartServers' ? Priority.High : undefined),
     format: () => ({ text: 'The app servers were told to restart, which drops their requests.' }),
   }),
-  ...createFaultRules<WebApp>({ hasDisk: (address) => address === QUEUE }),
+  ...createFaultRules<WebApp>({ hasDisk: (address) => address === QUEUE }).map(skipRestarts),
   rule({
     id: 'serverTakenOut',
     on: ['serverTakenOut'],
@@ -32,7 +41,8 @@ export const captionRules: readonly CaptionRule[] = [
     priority: ({ data }) => (data.isAgain ? undefined : Priority.Normal),
     format: ({ address }, run) => ({
       text: `${run.subject(address)} opens its circuit breaker, so purchases no longer wait for payments there.`,
-      holds: () => getProcesses(run.view, 'server').some((one) => one.address === address && one.data?.breaker.is === 'open'),
+      holds: () =>
+        getProcesses(run.view, 'server').some((one) => one.address === address && one.data?.breaker.is === 'open'),
       past: `${run.subject(address)} opened its circuit breaker.`,
     }),
   }),

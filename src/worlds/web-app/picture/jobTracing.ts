@@ -46,7 +46,8 @@ function createReader(id: number, tracer: JobTracer) {
   function read(entry: AnyEntry): void {
     const { kind, data, address } = entry;
     if ('itemId' in data) {
-      if (data.itemId === id) readFact(entry, data);
+      // The event log of a long run may have forgotten how the request began.
+      if (data.itemId === id && (kind === 'itemCreated' || attempts.size > 0)) readFact(entry, data);
     } else if (kind === 'messageSent' || kind === 'messageDropped') readMessage(entry);
     else if (kind === 'jobDone') tracer.end(getJobTrack(data.jobId), 'done');
     else if (kind === 'diskWiped' && address === QUEUE)
@@ -58,7 +59,7 @@ function createReader(id: number, tracer: JobTracer) {
   function readMessage(entry: Entry<'messageSent' | 'messageDropped'>): void {
     const { message } = entry.data;
     const request = findRequest(message);
-    if (request?.id !== id) return;
+    if (request?.id !== id || attempts.size === 0) return;
     const { place } = getTracks(request.attempt);
     if (entry.kind === 'messageSent') {
       const { to } = entry.data;

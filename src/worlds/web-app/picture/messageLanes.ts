@@ -3,7 +3,7 @@ import type { LaneDescription, LaneStatus } from '#engine/scene/spaceTime/laneWo
 import type { Address } from '#engine/simulation/kernel/types.ts';
 import { ANSWER_LEGEND_ENTRY, JOB_LEGEND_ENTRY } from '../../common/picture/laneHelpers.ts';
 import { LONG_BACKLOG } from '../model/parameters.ts';
-import { listRequestIds, QUEUE } from '../model/protocol/messages.ts';
+import { findRequest, listRequestIds, QUEUE } from '../model/protocol/messages.ts';
 import { countWaitingJobs } from '../model/protocol/queue.machine.ts';
 import type { WebApp } from '../model/types.ts';
 
@@ -27,5 +27,11 @@ export const lanes: LaneDescription<WebApp> = {
   getStatus: ({ kind, data, state }) =>
     kind === 'queue' && data && countWaitingJobs(data) > LONG_BACKLOG ? BACKLOG : OVERLOADS[state],
   getJobIds: listRequestIds,
+  getLaneAppearance(message) {
+    const request = findRequest(message);
+    if (request === undefined) return undefined;
+    const isReply = message.kind === 'response' || message.kind === 'answer';
+    return { ...(isReply ? ANSWER_LEGEND_ENTRY : JOB_LEGEND_ENTRY).appearance, job: { id: request.id } };
+  },
   legend: [{ ...JOB_LEGEND_ENTRY, label: 'a request on its way' }, ANSWER_LEGEND_ENTRY],
 };

@@ -11,9 +11,11 @@ import { preloadModules } from '#page/ui/index.ts';
 import { catalogue } from '#worlds/registry/library.ts';
 import { createTestSession } from '../session/testSession.tsx';
 
-/** The first, middle and last scenario of each world. */
+/** The first, middle and last scenario of each world, or its playground if it has no other. */
 const SCENARIOS = catalogue.worlds.flatMap((world) => {
-  const presets = catalogue.presets.filter((preset) => preset.world === world.id && !isPlaygroundPreset(preset));
+  const all = catalogue.presets.filter((preset) => preset.world === world.id);
+  const presets = all.filter((preset) => !isPlaygroundPreset(preset));
+  if (presets.length === 0) return all[0]!.preset!;
   return [0, presets.length >> 1, presets.length - 1].map((at) => presets[at]!.preset!);
 });
 const RUN_FRACTIONS = [0, 0.35, 1];

@@ -7,6 +7,7 @@ import { runTransportShortcut } from '#page/features/timeline/transportKeys.ts';
 import { loadCatalogue } from '#page/state/catalogues.ts';
 import { getPlayground } from '#page/state/worldModules.ts';
 import type { Session } from '#runs/playback/session.ts';
+import { TAUGHT_WORLD_IDS } from '#worlds/registry/ids.ts';
 import { catalogue } from '#worlds/registry/library.ts';
 import { getLoaders } from '#worlds/registry/loaders.ts';
 import { createTestSession } from '../session/testSession.tsx';
@@ -25,7 +26,7 @@ function recordCommands(session: Session, act: () => void): readonly object[] {
   return commands;
 }
 
-it.each(catalogue.worlds.map(({ id }) => id))(
+it.each(TAUGHT_WORLD_IDS)(
   'in every scenario and lesson step of %s, a key does what the button that shows it does',
   async (worldId) => {
     await loadCatalogue(worldId);

@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest';
 import { readJobTrace } from '#page/features/session/cards/jobTraces.ts';
+import { loadWorldCards } from '#page/features/session/cards/worldCards.ts';
 import type { Session } from '#runs/playback/session.ts';
 import { playgrounds } from '#worlds/web-app/play.ts';
+import { world } from '#worlds/web-app/world.ts';
 import { expectTracesToMatchMeters, openAt } from '../../../page/features/cards/traceLaws.ts';
+import { getPreset, openSession } from '../../../support/librarySession.ts';
 
 const PRESET = 'sandbox-web-app';
 const STALL = { atMs: 1_000, do: 'pause', target: 'database', forMs: 6_000 };
@@ -35,10 +38,9 @@ test('the trace covers the work that goes on after its user has left', async () 
 });
 
 test('the axis covers a hung attempt, although a retry was served', async () => {
-  const slow = { do: 'slow', target: 'payments' };
   const session = await openAt(PRESET, 10_000, [
-    { ...slow, atMs: 0, factor: 100 },
-    { ...slow, atMs: 2_000, factor: 1 },
+    { atMs: 0, do: 'crash', target: 'payments' },
+    { atMs: 3_000, do: 'restart', target: 'payments' },
   ]);
   const trace = readJobTrace(session, findRequestId(session, 'requestAnswered', { route: 'buy', attempt: 2 }));
   expect(trace).toMatchObject({ ending: { kind: 'done' }, endMicros: 10_000_000 });
@@ -66,4 +68,19 @@ test('the cards of a server and of the job queue list requests whose traces are 
       expect(open.map(({ heldBy, dependsOn }) => heldBy ?? dependsOn)).toContain(address);
     }
   }
+});
+
+test('a long outage keeps the event log bounded, with its fault and the recent traces', async () => {
+  await loadWorldCards('web-app');
+  const session = openSession(
+    { ...getPreset(PRESET)!, script: [STALL] },
+    { world: { ...world, maxLoggedEntries: 2_000 } },
+  );
+  session.getState().seek(20_000_000);
+  const { entries } = session.history().eventLog;
+  expect(entries.length).toBeLessThanOrEqual(2_000);
+  expect(session.getState().queryEventLog({ address: 'database' })[0]!.entry.kind).toBe('paused');
+  expect(readJobTrace(session, 1).rows).toEqual([]);
+  const latestId = entries.findLast(({ kind }) => kind === 'itemCreated')!.data.itemId as number;
+  expect(readJobTrace(session, latestId).rows[0]).toMatchObject({ kind: 'request' });
 });

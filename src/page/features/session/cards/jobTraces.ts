@@ -11,7 +11,7 @@ type CachedTracer = {
   readonly job: number;
   readonly truncations: number;
   readonly tracer: JobTracer;
-  readCount: number;
+  lastId: number;
 };
 
 /** Each run's latest traced job, so that playing and stepping read only the new entries. */
@@ -25,13 +25,14 @@ function getTracer(session: Session, job: number): JobTracer {
   if (cached?.job !== job || cached.truncations !== truncations) {
     const { world, frame } = session.getState();
     const tracer = new JobTracer(getWorldCards(world.id).jobTracing, job, frame.view.parameters);
-    cached = { job, truncations, tracer, readCount: 0 };
+    cached = { job, truncations, tracer, lastId: 0 };
     cache.set(history, cached);
   }
   const { entries } = history.eventLog;
-  for (const entry of entries.slice(cached.readCount)) cached.tracer.addEntry(entry);
-  cached.readCount = entries.length;
-  return cached.tracer;
+  const { tracer, lastId } = cached;
+  for (const entry of entries.slice(entries.findLastIndex(({ id }) => id <= lastId) + 1)) tracer.addEntry(entry);
+  cached.lastId = entries.at(-1)?.id ?? 0;
+  return tracer;
 }
 
 /** A job's trace up to the playhead. */

@@ -1,4 +1,3 @@
-import { formatCounted } from '#common/format/format.ts';
 import { findNetworkFault, findSlowLinks } from '#engine/narration/activeFaults.ts';
 import { joinSentences } from '#engine/narration/lostContact.ts';
 import { cite, type ExplanationSentence } from '#engine/narration/runHistory.ts';
@@ -33,7 +32,9 @@ export function explainThreads(server: Address, run: Run, atId: number): { cause
   const { target, count, total } = bottleneck;
   const entry = run.get(atId);
   const noun = run.setting('waitsAsync', atId) ? 'started request' : 'busy thread';
-  const share = total === 1 ? `The only ${noun}` : `${count} of the ${formatCounted(total, noun)}`;
+  const all = total === 2 ? 'Both' : `All ${total}`;
+  const some = count === total ? all : `${count} of the ${total}`;
+  const share = total === 1 ? `The only ${noun}` : `${some} ${noun}s`;
   const verb = entry ? 'waited' : count === 1 ? 'waits' : 'wait';
   return {
     cause: explainObstacles(server, target, run, atId),

@@ -33,7 +33,7 @@ function explainStay({ stage, micros, untilId }: Stay, subject: string, run: Run
   if (kind === 'requestQueued') {
     const { cause, threads } = explainThreads(address, run, id);
     const behind = data.ahead > 0 ? ` behind ${formatCounted(data.ahead, 'other')}` : '';
-    const wait = cite(`${subject} joined its queue ${when}${behind}, and ${verb} ${length} for a thread.`, stage);
+    const wait = cite(`${subject} joined the queue there ${when}${behind}, and ${verb} ${length} for a thread.`, stage);
     return [joinSentences(cause, downtime), joinSentences(threads, wait)];
   }
   if (kind === 'callStarted') {
@@ -57,7 +57,7 @@ function explainSetback(setback: Setback, longest: Stay, subject: string, run: R
     }
     case 'requestDropped': {
       const { because, setting } = DROPS[data.reason];
-      const text = `${subject} was turned away by ${run.name(address)} ${when}, because ${because}.`;
+      const text = `${data.reason === 'expired' ? 'It' : subject} was turned away by ${run.name(address)} ${when}, because ${because}.`;
       const drop = decidedBy(cite(text, setback), [setting]);
       if (data.reason === 'bulkhead' || data.reason === 'breaker')
         return [explainObstacles(address, PAYMENTS, run, id), drop];
@@ -70,10 +70,11 @@ function explainSetback(setback: Setback, longest: Stay, subject: string, run: R
       return [explainDrop(setback, run), cite(`${subject} lost a message on the way ${link} ${when}.`, setback)];
     }
     case 'queryDropped': {
-      const because = data.reason === 'full' ? 'it had too many' : DROPS.expired.because;
-      const drop = cite(`${subject} had its query dropped by the database ${when}, because ${because}.`, setback);
       const [cause, wait] = explainStay(longest, subject, run);
-      return data.reason === 'full' ? [cause, drop] : [cause, joinSentences(wait, decidedBy(drop, ['dropsExpired']))];
+      const isFull = data.reason === 'full';
+      const because = isFull ? 'it had too many' : 'the user’s time was nearly up';
+      const drop = cite(`Then the database dropped its query ${when}, because ${because}.`, setback);
+      return [cause, joinSentences(wait, decidedBy(drop, [!isFull && 'dropsExpired']))];
     }
     case 'callTimedOut': {
       const call = run.last('callStarted', (entry) => entry.id < id && isSameAttempt(entry, setback))!;

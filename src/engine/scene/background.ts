@@ -4,7 +4,7 @@ import { applyTerms } from '../simulation/scenarios/terms.ts';
 import { connects, getDrawnLinks } from './cuts.ts';
 import { getEdge, getPoolFrame, pathAlong, pointOnEdge } from './edges.ts';
 import { getTextBox } from './faultMarks.ts';
-import type { Cut, Edge, SceneLayout } from './layout.ts';
+import type { Cut, DrawnLink, Edge, SceneLayout } from './layout.ts';
 import { findLinkFaultStyle, getLinkFaults, getSlowLinkStyle, type Network } from './network.ts';
 import { getStrokeColour, Painter } from './painter.ts';
 import { getPartitionLabelBox } from './partitionGroups.ts';
@@ -144,12 +144,16 @@ function drawEdges(
   const { unit } = painter;
   const links = getDrawnLinks(layout, rules);
   const drawn = new Set<string>();
-  for (const { from, to, edge, cut } of links) {
+  const findStrong = ({ from, to, cut }: DrawnLink) =>
+    cut ? undefined : strongLinks.find((link) => connects(link, from, to));
+  // Links may share a part of their way, so the strong ones lie on top.
+  for (const link of [...links.filter((link) => !findStrong(link)), ...links.filter(findStrong)]) {
+    const { from, to, edge, cut } = link;
     const isSlow = rules.some((rule) => rule.kind === 'slowLink' && connects(rule, from, to));
     // The members of a pool share an edge.
     if (drawn.has(edge.d)) continue;
     drawn.add(edge.d);
-    const strong = cut ? undefined : strongLinks.find((link) => connects(link, from, to));
+    const strong = findStrong(link);
     const faulty = network && !cut && !isSlow ? findLinkFaultStyle(getLinkFaults(network, from, to), unit) : undefined;
     // A cluster has so many links that they would outweigh its members.
     const isMesh = [from, to].every((end) => layout.placements.get(end)?.isRound);

@@ -18,8 +18,8 @@ export const FAULT_TONES: { readonly [kind in FaultKind]: Tone } = {
   clock: 'duplicate',
 };
 
-/** A follower is `idle`. A `container` holds data, like a queue, a store or a log. */
-export type BodyKind = 'busy' | 'idle' | 'container' | { readonly leaderHue: number };
+/** A follower is `idle`. A `container` holds data, like a queue, a store or a log. One that is `overloaded` looks slow. */
+export type BodyKind = 'busy' | 'idle' | 'container' | 'overloaded' | { readonly leaderHue: number };
 
 export type BodyLook = {
   readonly fill: string;
@@ -48,17 +48,18 @@ export const getTintedLook = (tone: Tone): BodyLook => ({
 
 const SOLID = { ink: 'var(--on-body)', progress: 'var(--body-progress)' };
 
-const HEALTHY_LOOKS = {
-  busy: { ...SOLID, fill: 'var(--body)', stroke: 'var(--body-edge)' },
-  idle: { ...SOLID, fill: 'var(--body-idle)', stroke: 'var(--body-idle)' },
-  container: { fill: 'var(--container)', stroke: 'var(--container-edge)', progress: 'var(--state-working)' },
-};
-
 const SLOW_LOOK = {
   fill: 'var(--body-slow)',
   stroke: 'var(--state-suspect-fill)',
   ink: 'var(--on-body-slow)',
   progress: 'var(--body-slow-progress)',
+};
+
+const HEALTHY_LOOKS = {
+  busy: { ...SOLID, fill: 'var(--body)', stroke: 'var(--body-edge)' },
+  idle: { ...SOLID, fill: 'var(--body-idle)', stroke: 'var(--body-idle)' },
+  container: { fill: 'var(--container)', stroke: 'var(--container-edge)', progress: 'var(--state-working)' },
+  overloaded: SLOW_LOOK,
 };
 
 /** A fault's fill wins over a role's. */

@@ -28,7 +28,7 @@ const CARD_HALF_WIDTH = 24;
  */
 export function createMessageMarks(appearance: MessageAppearance, unit: number, isSelected: boolean): readonly Mark[] {
   const painter = new Painter(unit, MIN_FONT_PX.x * unit, undefined, appearance.job?.isPlain);
-  const { form, job, label, isHollow, isRefused, isMinor } = appearance;
+  const { form, job, label, isHollow, isRefused, isMinor, isSmall } = appearance;
   const colour = getSpriteColour(appearance);
   const solid = { fill: isHollow ? 'var(--surface)' : colour, stroke: colour, strokeWidth: 2.4 * unit };
   const foreground = isHollow ? colour : 'var(--surface)';
@@ -66,13 +66,17 @@ export function createMessageMarks(appearance: MessageAppearance, unit: number, 
       drawEnvelope(centredBox(ORIGIN, 27 * unit, 18 * unit), colour, 'var(--surface)', painter);
       break;
     case 'dot':
-      painter.circle(ORIGIN, (isMinor ? 4.5 : 6) * unit, { ...solid, strokeWidth: 2 * unit });
+      painter.circle(ORIGIN, (isMinor ? 4.5 : 6) * (isSmall ? SMALL_DOT_SCALE : 1) * unit, {
+        ...solid,
+        strokeWidth: 2 * unit,
+      });
       break;
   }
   return painter.marks;
 }
 
 const ORIGIN = { x: 0, y: 0 };
+const SMALL_DOT_SCALE = 0.55;
 /** A card in flight is slightly smaller, so that it fits between two rows on a phone. */
 const IN_FLIGHT_SCALE = 0.86;
 

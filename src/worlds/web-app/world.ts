@@ -1,6 +1,7 @@
 import { faultPeriodsMetric } from '#engine/simulation/metrics/faultPeriods.ts';
 import type { World } from '#engine/simulation/scenarios/types.ts';
 import { describeWebAppEntry } from './explanations/eventLog.ts';
+import { episodeMetric } from './model/episode.ts';
 import { webAppCheckers } from './model/invariants.ts';
 import { webAppKernelWorld } from './model/kernelWorld.ts';
 import { webAppMetric } from './model/metrics.ts';
@@ -30,7 +31,7 @@ export const world: World<WebApp> = {
   roles: [{ name: 'any-server', sentence: 'An app server that is up, at random.' }],
   processes,
   kernel: webAppKernelWorld,
-  metrics: [webAppMetric, requestPlacesMetric, faultPeriodsMetric],
+  metrics: [webAppMetric, requestPlacesMetric, faultPeriodsMetric, episodeMetric],
   panels: [],
   headline: (_, metrics) => `${metrics.get('served')?.value ?? 0} of ${metrics.get('arrivals')?.value ?? 0} served`,
   checkers: webAppCheckers,

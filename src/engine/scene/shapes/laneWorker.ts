@@ -5,6 +5,7 @@ import { type Box, centredBox, getCentre, inflate, type Point } from '../parts/b
 import type { JobAppearance, Tone } from '../scene.ts';
 import type { Placement, Shape } from '../sceneDescription.ts';
 import { drawTornPhoto } from './floor.ts';
+import { drawGateBar } from './gateBar.ts';
 import { drawMeter, type LaneMeter } from './laneMeter.ts';
 import {
   type CardSize,
@@ -120,7 +121,7 @@ export const laneWorker: Shape<LaneWorkerProps> = {
       drawTitle(labels, title, placement.size, painter);
       drawOpenLane(labels, track, cards, painter);
     } else drawLabelledLane(props, track, cards, painter);
-    if (props.gate !== undefined) drawGate(track, props.gate, painter);
+    if (props.gate !== undefined) drawGateBar(track, props.gate, GATE_LABELS[props.gate], painter);
     drawConnections(props.connections ?? 0, track, painter);
     drawBody(props, body, painter);
     const slot = nameAt === 'title' ? body : drawBodyLabels(props, body, nameAt, state, painter);
@@ -469,18 +470,4 @@ function drawShield({ x, y }: Point, painter: Painter): void {
   painter.explain({ label: 'protected from scale-in', symbol: { kind: 'path', d, colour }, rank: 3 });
 }
 
-const GATES = {
-  shut: { label: 'gets no new jobs', colour: 'var(--state-failed)', share: 1 },
-  ajar: { label: 'gets one trial job', colour: 'var(--state-suspect)', share: 0.4 },
-} as const;
-
-/** A bar across the lane's entrance, shortened when one job may pass. */
-function drawGate({ x, y, height }: Box, gate: keyof typeof GATES, painter: Painter): void {
-  const { label, colour, share } = GATES[gate];
-  painter.path(`M${round1(x)} ${round1(y)}v${round1(share * height)}`, {
-    stroke: colour,
-    strokeWidth: 7 * painter.unit,
-    strokeLinecap: 'round',
-  });
-  painter.explain({ label, symbol: { kind: 'path', d: `M-1 -6h2v${round1(12 * share)}h-2Z`, colour }, rank: 3 });
-}
+const GATE_LABELS = { shut: 'gets no new jobs', ajar: 'gets one trial job' } as const;

@@ -17,10 +17,12 @@ export const MAX_OPEN_QUERIES = 300;
 /** The workers use this many threads, unless the backlog is long. */
 export const USUAL_WORKER_THREADS = 4;
 export const LONG_BACKLOG = 50;
+/** In new requests per second. */
+export const USUAL_RATE = 16;
 
 export const webAppParameters = [
   ...group('Users', {
-    arrivalRatePerSecond: perSecond('Traffic', 'How many new requests the users send, whatever happens.', 16, {
+    arrivalRatePerSecond: perSecond('Traffic', 'How many new requests the users send, whatever happens.', USUAL_RATE, {
       role: 'workload',
       hearers: ['users'],
       noun: 'request',

@@ -1,0 +1,205 @@
+import { clamp } from '#common/utils/math.ts';
+import { place, placeOne } from '#engine/scene/arranging.ts';
+import { sCurve } from '#engine/scene/edges.ts';
+import { type Box, centredBox, divideBox, getCentre, type Point } from '#engine/scene/parts/box.ts';
+import type { Arrangement, Curve, MessageRoute, Placement } from '#engine/scene/sceneDescription.ts';
+import { dispatcher, NARROW_NAME_HEIGHT } from '#engine/scene/shapes/dispatcher.ts';
+import { splitBox, trimBox, trimTop } from '#engine/scene/shapes/rowParts.ts';
+import type { Address } from '#engine/simulation/kernel/types.ts';
+import {
+  BALANCER,
+  CACHE,
+  DATABASE,
+  DEPENDENCIES,
+  PAYMENTS,
+  QUEUE,
+  USERS,
+  WORKERS,
+} from '../model/protocol/messages.ts';
+import type { WebApp } from '../model/types.ts';
+import type { Context } from './alerts.ts';
+import { listLinks, listServers } from './links.ts';
+import {
+  getCacheProps,
+  getDatabaseProps,
+  getPaymentsProps,
+  getQueueProps,
+  getRetryRate,
+  getRoutesProps,
+  getServerProps,
+  getUsersProps,
+  getWorkersProps,
+} from './props.ts';
+import { cacheShape, databaseShape, paymentsShape, queueShape } from './shapes/parts.ts';
+import { serverShape, workersShape } from './shapes/servers.ts';
+import { retriesShape, routesShape, usersShape } from './shapes/users.ts';
+
+/*
+ * Requests flow from left to right on every screen: the users and the load balancer, the app servers, and the parts
+ * that those call. In a compact picture, the load balancer stands below the users. Lengths are in layout units.
+ */
+
+/** The `via` of a retried request's route. */
+export const RETRY_ROUTE = 'retry';
+
+const MIN_WIDE = { width: 660, height: 320 } as const;
+const MIN_COMPACT = { width: 325, height: 196 } as const;
+/** The picture's greatest height, as a share of its width. */
+const MAX_ASPECT = { wide: 0.62, compact: 1.15 } as const;
+/** The relative widths of the columns. */
+const COLUMNS = {
+  wide: { users: 14, balancer: 14, lanes: 11, servers: 17, hub: 7, parts: 37 },
+  compact: { users: 16, balancer: 2, lanes: 11.5, servers: 23.5, hub: 7, parts: 40 },
+} as const;
+
+type Columns = { readonly [name in keyof typeof COLUMNS.wide]: Box };
+
+/** Everything before the app servers, and the room that it leaves them. */
+type Front = {
+  readonly routes: Box;
+  readonly users: Box;
+  readonly balancer: Placement;
+  readonly link: Curve;
+  readonly retryCurve: Curve;
+  readonly retryLabel: Box;
+  readonly serversTop: number;
+};
+
+const leftOf = (box: Box): Point => ({ x: box.x, y: getCentre(box).y });
+const rightOf = (box: Box): Point => ({ x: box.x + box.width, y: getCentre(box).y });
+const topOf = (box: Box): Point => ({ x: getCentre(box).x, y: box.y });
+const bottomOf = (box: Box): Point => ({ x: getCentre(box).x, y: box.y + box.height });
+
+function placeBalancer(centre: Point, side: number, unit: number): Placement {
+  const body = centredBox(centre, side, side);
+  return place(BALANCER, { ...body, height: side + NARROW_NAME_HEIGHT * unit }, 'narrow', body);
+}
+
+function placeWideFront({ users: column, balancer: gap }: Columns, unit: number): Front {
+  const { y } = getCentre(column);
+  const side = clamp(0.36 * gap.width, 44 * unit, 72 * unit);
+  const balancer = placeBalancer({ x: gap.x + 0.5 * gap.width, y }, side, unit);
+  const height = 0.31 * column.height;
+  const users = { ...column, y: y + side / 2 - height, height };
+  const routes = { ...column, y: users.y + height + 14 * unit, height: 0.33 * column.height };
+  const start = { x: gap.x, y: users.y + 0.25 * height };
+  const end = topOf(balancer.body);
+  const labelHeight = 40 * unit;
+  return {
+    routes,
+    users,
+    balancer,
+    link: sCurve({ x: gap.x, y }, leftOf(balancer.body), 'x'),
+    retryCurve: [start, { x: (start.x + end.x) / 2, y: start.y }, { x: end.x, y: start.y }, end],
+    retryLabel: { x: gap.x, y: start.y - labelHeight - 8 * unit, width: end.x + 8 * unit - gap.x, height: labelHeight },
+    serversTop: column.y,
+  };
+}
+
+function placeCompactFront({ users: column, hub }: Columns, unit: number): Front {
+  const routes = { ...column, width: hub.x - column.x, height: clamp(0.125 * column.height, 30 * unit, 40 * unit) };
+  const rest = trimTop(column, routes.height + 6 * unit);
+  const users = { ...rest, height: clamp(0.32 * rest.height, 50 * unit, 100 * unit) };
+  const side = clamp(0.16 * rest.height, 28 * unit, 42 * unit);
+  const bottom = users.y + users.height;
+  const lowestY = rest.y + rest.height - NARROW_NAME_HEIGHT * unit - side;
+  const gap = Math.min(lowestY - bottom, 76 * unit);
+  const x = column.x + 23 * unit;
+  const balancer = placeBalancer({ x, y: bottom + gap + side / 2 }, side, unit);
+  // The retries pass behind their label, and the other requests beside it.
+  const retryLabel = centredBox({ x, y: bottom + gap / 2 - 4 * unit }, 44 * unit, 28 * unit);
+  const start = { x: users.x + users.width - 7 * unit, y: bottom };
+  const end = { x: x + 0.36 * side, y: balancer.body.y + 0.25 * side };
+  const link: Curve = [start, { ...start, y: end.y - 8 * unit }, { ...start, y: end.y - 8 * unit }, end];
+  const retryCurve = sCurve({ x, y: bottom }, topOf(balancer.body), 'y');
+  return { routes, users, balancer, link, retryCurve, retryLabel, serversTop: rest.y };
+}
+
+/** The workers stand between the job queue and the database, with room for their links. */
+function placeParts(column: Box, isWide: boolean, unit: number) {
+  const gap = clamp(0.02 * column.height, 3 * unit, 12 * unit);
+  const link = clamp(0.04 * column.height, 8 * unit, 26 * unit);
+  const workersHeight = clamp(0.085 * column.height, 18 * unit, 44 * unit);
+  const between = workersHeight + 2 * link - 2 * gap;
+  const rowsHeight = column.height - between - 4 * gap;
+  const weights = isWide ? [0.23, 0.23, 0.31, 0.23] : [0.22, 0.23, 0.33, 0.22];
+  const heights = weights.map((weight) => weight * rowsHeight).toSpliced(3, 0, between);
+  const [payments, cache, database, middle, queue] = divideBox(column, heights, 'y', gap) as [Box, Box, Box, Box, Box];
+  const workers = centredBox(getCentre(middle), column.width, workersHeight);
+  return { payments, cache, database, workers, queue };
+}
+
+/** Of the height that all servers share. */
+const MAX_SERVER_SHARE = 0.36;
+
+function placeServers(servers: readonly Address[], { lanes, hub }: Columns, top: number): Placement[] {
+  const all = { ...trimTop(lanes, top - lanes.y), width: hub.x - lanes.x };
+  const height = all.height * Math.min(1, MAX_SERVER_SHARE * servers.length);
+  const boxes = splitBox(
+    centredBox(getCentre(all), all.width, height),
+    servers.length,
+    'y',
+    (0.1 * height) / servers.length,
+  );
+  return boxes.map((box, i) => place(servers[i]!, box, 'fitted', trimBox(box, lanes.width)));
+}
+
+export function arrange({ view }: Context, room: Box, unit: number): Arrangement<WebApp> {
+  const isWide = room.width >= MIN_WIDE.width * unit && room.height >= MIN_WIDE.height * unit;
+  const size = isWide ? 'wide' : 'compact';
+  const area = centredBox(getCentre(room), room.width, Math.min(room.height, MAX_ASPECT[size] * room.width));
+  const boxes = divideBox(area, Object.values(COLUMNS[size]), 'x', 0);
+  const columns = Object.fromEntries(Object.keys(COLUMNS[size]).map((name, i) => [name, boxes[i]])) as Columns;
+  const front = (isWide ? placeWideFront : placeCompactFront)(columns, unit);
+  const servers = placeServers(listServers(view), columns, front.serversTop);
+  const parts = placeParts(columns.parts, isWide, unit);
+
+  // All calls meet at one point, so that their links don't cross.
+  const hub = { x: getCentre(columns.hub).x, y: (front.serversTop + area.y + area.height) / 2 };
+  const routes: MessageRoute[] = [
+    { from: USERS, to: BALANCER, curves: [front.link] },
+    { from: USERS, to: BALANCER, via: RETRY_ROUTE, curves: [front.retryCurve] },
+    ...servers.flatMap(({ address, box, body }) => [
+      {
+        from: BALANCER,
+        to: address,
+        curves: [sCurve(rightOf(front.balancer.body), leftOf(box), 'x'), sCurve(leftOf(box), leftOf(body), 'x')],
+      },
+      ...DEPENDENCIES.map((to) => ({
+        from: address,
+        to,
+        curves: [sCurve(rightOf(body), hub, 'x'), sCurve(hub, leftOf(parts[to]), 'x')],
+      })),
+    ]),
+    { from: QUEUE, to: WORKERS, curves: [sCurve(topOf(parts.queue), bottomOf(parts.workers), 'y')] },
+    { from: WORKERS, to: DATABASE, curves: [sCurve(topOf(parts.workers), bottomOf(parts.database), 'y')] },
+  ];
+  const at = (address: Address, box: Box) => place(address, box, 'fitted');
+  const getRetriesProps = (context: Context) => ({
+    perSecond: getRetryRate(context),
+    curve: front.retryCurve,
+    hasPlate: !isWide,
+  });
+  return {
+    groups: [
+      placeOne(routesShape, at('routes', front.routes), getRoutesProps),
+      placeOne(retriesShape, at('retries', front.retryLabel), getRetriesProps),
+      placeOne(usersShape, at(USERS, front.users), getUsersProps),
+      placeOne(dispatcher, front.balancer, () => ({ label: [], waiting: 0 })),
+      ...servers.map((server) =>
+        placeOne(serverShape, server, (context: Context) => getServerProps(server.address, context)),
+      ),
+      placeOne(paymentsShape, at(PAYMENTS, parts.payments), getPaymentsProps),
+      placeOne(cacheShape, at(CACHE, parts.cache), getCacheProps),
+      placeOne(databaseShape, at(DATABASE, parts.database), getDatabaseProps),
+      placeOne(workersShape, at(WORKERS, parts.workers), getWorkersProps),
+      placeOne(queueShape, at(QUEUE, parts.queue), getQueueProps),
+    ],
+    links: listLinks(view),
+    routes,
+    isTight: true,
+    hasFullText: isWide,
+    axis: 'x',
+    overflows: area.width < MIN_COMPACT.width * unit || area.height < MIN_COMPACT.height * unit,
+  };
+}

@@ -194,7 +194,7 @@ export type MessageAppearance = {
   readonly isRefused?: boolean;
   /** A minor message: drawn small, and the first to fade at high speed. */
   readonly isMinor?: boolean;
-  /** One of very many: its dot is smaller. */
+  /** One of very many: its dot is smaller, and has no tail. */
   readonly isSmall?: boolean;
   /** Which route it takes, where an arrangement has several between two nodes. */
   readonly via?: string | undefined;

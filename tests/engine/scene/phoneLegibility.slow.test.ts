@@ -34,7 +34,7 @@ function runWith(id: string, parameters: Scenario['parameters'], atMs = 30_000) 
 }
 
 describe.each(SETUPS)('%s', (_, cases) => {
-  it.each(cases.filter(({ name }) => name.endsWith('minute 1')))(
+  it.each(cases.filter(({ name }) => name.endsWith('early')))(
     'keeps its names, photos, legend and places at both heights: $name',
     ({ scenario, momentsMs }) => {
       const { run, drawPlaygroundFrame } = runTo(scenario, 0);

@@ -38,9 +38,7 @@ const SETUPS = await Promise.all(SETUP_IDS.map(async (id) => [id, await getPlayg
 
 describe.each(SETUPS)('%s', (_, all) => {
   // The calmest picture, the fullest, and one that is split.
-  const cases = all.filter(
-    ({ name }) => IS_FULL_SWEEP || /untouched, minute 1$|all controls, minute 29|partition 2/.test(name),
-  );
+  const cases = all.filter(({ name }) => IS_FULL_SWEEP || /untouched, early|all controls, late|partition 2/.test(name));
 
   it.each(cases)('keeps links, labels and marks apart: $name', (testCase) => {
     const { run, drawPlaygroundFrame } = runTo(testCase.scenario, 0);

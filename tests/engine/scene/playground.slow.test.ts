@@ -15,7 +15,7 @@ const CASES = await Promise.all(PLAYGROUNDS.map(async (id) => [id, await getPlay
  * that each screen meets every case and every fault. All get the moments of the fullest picture.
  */
 function selectScreens(caseName: string, turn: number) {
-  if (IS_FULL_SWEEP || caseName === 'all controls, minute 29') return Object.entries(PLAYGROUND_SCREENS);
+  if (IS_FULL_SWEEP || caseName === 'all controls, late') return Object.entries(PLAYGROUND_SCREENS);
   const { phone, ...larger } = PLAYGROUND_SCREENS;
   const others = Object.entries(larger);
   return [others[turn % others.length]!, ['phone', phone] as const];

@@ -9,7 +9,7 @@ import { stages } from '../../support/stages.ts';
 import type { Screen } from './layoutProblems.ts';
 import { createViewport, getPreset, runTo } from './support.ts';
 
-export const PLAYGROUNDS = ['queue', 'balancer', 'leader', 'raft', 'stream', 'database', 'counter'].map(
+export const PLAYGROUNDS = ['queue', 'balancer', 'leader', 'raft', 'stream', 'database', 'counter', 'web-app'].map(
   (name) => `sandbox-${name}`,
 );
 
@@ -113,6 +113,11 @@ function getFaults(scenario: Scenario, atMs: number): FaultAndRecovery[] {
   ];
 }
 
+type Phase = 'early' | 'late';
+
+/** The web app draws no ids or totals, and its queues are full within a minute. */
+const LATE_MINUTES: { readonly [setup: string]: number } = { 'sandbox-web-app': 1.5 };
+
 /** A set-up with each control at its extreme and with every fault. Its numbers are longest after 29 minutes of viewing. */
 export async function getPlaygroundCases(id: string): Promise<PlaygroundCase[]> {
   const base = getPreset(id);
@@ -122,7 +127,8 @@ export async function getPlaygroundCases(id: string): Promise<PlaygroundCase[]> 
   const at = (atMs: number, commands: readonly Command[]) => commands.map((command) => ({ ...command, atMs }));
   const withScript = (script: readonly object[]) => ({ ...base, untilMs: 3_600 * secondMs, script }) as Scenario;
 
-  function createCase(name: string, commands: readonly Command[], minutes: number, later: readonly Command[] = []) {
+  function createCase(name: string, commands: readonly Command[], phase: Phase, later: readonly Command[] = []) {
+    const minutes = phase === 'early' ? 1 : (LATE_MINUTES[id] ?? 29);
     const startMs = minutes * 60 * secondMs;
     const laterMs = startMs - 40 * secondMs;
     const setup = [...at(opensAtMs, commands), ...at(laterMs, later)];
@@ -133,7 +139,7 @@ export async function getPlaygroundCases(id: string): Promise<PlaygroundCase[]> 
       ...at(getStartMs(i) + 4.5 * secondMs, recovery),
     ]);
     return {
-      name: `${name}, minute ${minutes}`,
+      name: `${name}, ${phase}`,
       scenario: withScript([...setup, ...script]),
       warmUpMs: laterMs - 1,
       momentsMs: [startMs, ...faults.map((_, i) => getStartMs(i) + 4 * secondMs)],
@@ -145,17 +151,17 @@ export async function getPlaygroundCases(id: string): Promise<PlaygroundCase[]> 
   const switches = getSwitchCommands(playground.fixes);
   const fullLoad = sliders.filter(({ name }) => name.startsWith('Load')).flatMap(({ commands }) => commands);
   return [
-    createCase('untouched', [], 1),
-    createCase('all controls', [...maxima, ...switches], 1),
+    createCase('untouched', [], 'early'),
+    createCase('all controls', [...maxima, ...switches], 'early'),
     // With all switches on, nothing is lost, so only this case has the most workers above the floor.
     ...playground.fixes
       .filter((row) => getRowParameters(row).includes('workers'))
       .map((playgroundSwitch) =>
-        createCase(playgroundSwitch.label, [...fullLoad, ...getSwitchCommands([playgroundSwitch])], 29),
+        createCase(playgroundSwitch.label, [...fullLoad, ...getSwitchCommands([playgroundSwitch])], 'late'),
       ),
-    createCase('untouched', [], 29),
-    createCase('all controls', [...maxima, ...switches], 29),
-    ...sliders.map(({ name, commands }) => createCase(name, fullLoad, 29, commands)),
-    createCase('all switches', [...fullLoad, ...switches], 29),
+    createCase('untouched', [], 'late'),
+    createCase('all controls', [...maxima, ...switches], 'late'),
+    ...sliders.map(({ name, commands }) => createCase(name, fullLoad, 'late', commands)),
+    createCase('all switches', [...fullLoad, ...switches], 'late'),
   ];
 }

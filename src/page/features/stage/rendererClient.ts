@@ -128,7 +128,7 @@ export function createRendererClient(
       sprite;
     const isLost = kind === 'lost';
     const isSelected = sprite.isSelected || (messageId !== undefined && messageId === queriedId);
-    const hasTail = isLost || (appearance.job === undefined && appearance.isMinor !== true);
+    const hasTail = isLost || (appearance.job === undefined && !appearance.isMinor && !appearance.isSmall);
     const tail = hasTail ? (isLost ? 'var(--state-failed)' : getSpriteColour(appearance)) : undefined;
     if (tail !== undefined) sendStyle(tail);
     return {

@@ -7,10 +7,13 @@ import type { Headline } from './shapes/card.ts';
 
 const PAST_FAULTS = { crashed: 'down', paused: 'frozen', slowed: 'slow' } as const;
 
-function describeRecovery({ from, afterMicros }: Recovery): string[] {
+function formatSeconds({ afterMicros }: Recovery): string {
   const seconds = afterMicros / MICROS_PER_SECOND;
-  const time = `${seconds < 1 ? round1(seconds) : Math.round(seconds)} s`;
-  const was = `was ${PAST_FAULTS[from]}`;
+  return `${seconds < 1 ? round1(seconds) : Math.round(seconds)} s`;
+}
+
+function describeRecovery(recovery: Recovery): string[] {
+  const [was, time] = [`was ${PAST_FAULTS[recovery.from]}`, formatSeconds(recovery)];
   return [`${was} for ${time}`, `${was} ${time}`, was];
 }
 
@@ -27,12 +30,16 @@ function getWords(alert: Alert): Pick<Headline, 'texts' | 'notes'> {
     case 'emptied':
       return { texts: ['came back empty', 'emptied'], notes: describeRecovery(alert.recovery) };
     case 'overloaded': {
-      const notes = alert.recovery && describeRecovery(alert.recovery);
-      return { texts: ['overloaded'], notes: notes && [`${notes[0]}, now back`, ...notes] };
+      const { recovery } = alert;
+      if (recovery === undefined) return { texts: ['overloaded'] };
+      const back = `back after ${formatSeconds(recovery)} ${PAST_FAULTS[recovery.from]}`;
+      return { texts: ['overloaded'], notes: [back, ...describeRecovery(recovery)] };
     }
-    case 'import':
-      if (alert.level !== 'past') return { texts: ['bulk import', 'import'] };
-      return { texts: ['had a bulk import', 'had an import'], notes: [`of ${formatCounted(alert.count, 'job')}`] };
+    case 'import': {
+      const notes = [`of ${formatCounted(alert.count, 'job')}`];
+      if (alert.level !== 'past') return { texts: ['bulk import', 'import'], notes };
+      return { texts: ['had a bulk import', 'had an import'], notes };
+    }
     case 'spike': {
       const times = `${round1(alert.factor)}×`;
       if (alert.level !== 'past')

@@ -64,7 +64,8 @@ function findFaultCaption(address: Address, { view }: Context): Caption | undefi
 function getServerCaption({ breaker }: ServerData, { total, waits }: Threads): Caption {
   if (breaker.is !== 'closed')
     return { captions: [breaker.is === 'open' ? 'breaker open' : 'breaker half-open', 'breaker'], tone: 'suspect' };
-  if (total === undefined) return { captions: ['async: no thread blocks', 'async'], tone: undefined };
+  if (total === undefined)
+    return { captions: ['async: no thread blocks', 'async: none blocks', 'async'], tone: undefined };
   const stuck = waits.find(({ count, isStuck }) => isStuck && count >= total / 2);
   if (stuck !== undefined)
     return { captions: [`blocked on ${stuck.target}`, 'threads blocked', 'blocked'], tone: 'suspect' };
@@ -97,10 +98,13 @@ export function getServerProps(address: Address, context: Context): ServerProps 
 export function getPaymentsProps(context: Context): PaymentsProps {
   const { view } = context;
   const requests = [...(getProcess(view, PAYMENTS)?.data?.calls.values() ?? [])].map(({ request }) => request);
+  const calls = formatCounted(requests.length, 'call');
+  const figures = [`${calls} in flight`, calls];
   const breakers = getProcesses(view, 'server').map(({ data }) => data?.breaker.is);
   return {
     headline: toHeadline(getAlerts(context).payments),
-    figures: [`${formatCounted(requests.length, 'call')} in flight`, formatCounted(requests.length, 'call')],
+    figures,
+    details: figures,
     calls: toCrowd(requests, view.nowMicros),
     gate: breakers.includes('open') ? 'shut' : breakers.includes('halfOpen') ? 'ajar' : undefined,
   };

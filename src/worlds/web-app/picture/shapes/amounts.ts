@@ -89,13 +89,13 @@ const MAX_LINE_ROWS = 5;
 
 /**
  * The cells of a line that grows from a box's right side. `fullCount` items fill the box, so a cell may stand for
- * several.
+ * several. The length grows with the square root, so that a short line can still be seen.
  */
 export function lineUp(box: Box, count: number, fullCount: number, painter: Painter): Box[] {
   const step = Math.min(LINE_STEP * painter.fontSize(), box.height);
   const rows = clamp(Math.floor(box.height / step), 1, MAX_LINE_ROWS);
   const capacity = rows * Math.floor(box.width / step);
-  const length = Math.min(count, capacity, Math.ceil((count * capacity) / Math.max(1, fullCount)));
+  const length = Math.min(count, capacity, Math.ceil(capacity * Math.sqrt(count / Math.max(1, fullCount))));
   const top = box.y + (box.height - rows * step) / 2;
   return Array.from({ length }, (_, i) => ({
     x: box.x + box.width - (Math.floor(i / rows) + 1) * step,

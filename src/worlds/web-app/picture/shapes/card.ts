@@ -1,7 +1,7 @@
 import { clamp } from '#common/utils/math.ts';
 import { type BodyLook, keepsBody } from '#engine/scene/bodies.ts';
 import { getStrokeColour, getTextColour, type Painter } from '#engine/scene/painter.ts';
-import { type Box, centredBox, getCentre } from '#engine/scene/parts/box.ts';
+import { type Box, centredBox, getCentre, inflate } from '#engine/scene/parts/box.ts';
 import type { Tone } from '#engine/scene/scene.ts';
 import { declareNamedData } from '#engine/scene/shapes/nameHandle.ts';
 import { trimBox, trimTop } from '#engine/scene/shapes/rowParts.ts';
@@ -37,7 +37,10 @@ export const CORNER = 10;
 /** In em. */
 export const LINE_HEIGHT = 1.2;
 const HEADLINE_EM = { culprit: 2.4, strained: 1.3, past: 1.5 } as const;
-const NAME_EM = 1.2;
+const NAME_EM = { wide: 1.2, culprit: 1.4 } as const;
+/** The most that a name takes of the height that it shares with a headline. */
+const NAME_SHARE = 0.38;
+const PLATE_TEXT_SHARE = 0.9;
 const MIN_WIDE_WIDTH = 21;
 const MIN_CONTENTS_HEIGHT = 0.7;
 const SIGN = { small: 1.1, tile: 2.4, share: 0.66 } as const;
@@ -77,9 +80,9 @@ export function writeHeadline(
   const em = line.height / LINE_HEIGHT / fontPx;
   if (!isFaulty) return void writeLine(texts, line, { em, tone, anchor, isStrong: true }, painter);
   const padding = 0.4 * fontPx;
-  const fitting = fitLine(texts, line.width - 2 * padding, Math.max(1, em), painter);
+  const fitting = fitLine(texts, line.width - 2 * padding, Math.max(1, PLATE_TEXT_SHARE * em), painter);
   if (fitting === undefined) return;
-  painter.box(line, { fill: getTextColour(tone) }, 5);
+  painter.box(inflate(line, -painter.unit), { fill: getTextColour(tone) }, 5);
   const style = { em: fitting.em, ink: 'var(--surface)', anchor: 'middle', isStrong: true } as const;
   writeLine([fitting.text], line, style, painter);
 }
@@ -124,21 +127,28 @@ export function drawCard(
   const left = trimBox(inside, 0, besideWidth + (isWide ? em / 2 : 0));
   const words = isWide ? drawPartSign(part, left, isWide, look, painter) : left;
 
-  const nameHeight = isWide && !headline ? NAME_EM * lineHeight : lineHeight;
-  const notes = headline?.notes ?? (isWide ? figures : details);
-  const spare = words.height - nameHeight - lineHeight;
-  // A mere figure doesn't take room from a headline.
-  const hasNote = notes !== undefined && spare >= (headline ? (headline.notes ? 1 : 1.5) * lineHeight : 0);
+  const isCulprit = headline?.level === 'culprit';
+  // A culprit's name and headline get all the room, unless it has a note of its own.
+  const ownFigures = isCulprit && (isWide || hasFaultSign) ? undefined : isWide ? figures : details;
+  const notes = headline?.notes ?? ownFigures;
+  const hasNote = notes !== undefined && words.height >= (headline ? (headline.notes ? 3 : 3.4) : 2) * lineHeight;
   const noteHeight = hasNote ? lineHeight : 0;
+  const maxNameEm = isCulprit ? NAME_EM.culprit : isWide ? NAME_EM.wide : 1;
+  const nameHeight = clamp(
+    (headline ? NAME_SHARE : 1) * (words.height - noteHeight),
+    lineHeight,
+    maxNameEm * lineHeight,
+  );
   const headlineHeight = headline ? getHeadlineHeight(headline, words.height - nameHeight - noteHeight, painter) : 0;
-  const top = isWide ? (words.height - nameHeight - headlineHeight - noteHeight) / 2 : 0;
+  const top = isWide || hasFaultSign ? (words.height - nameHeight - headlineHeight - noteHeight) / 2 : 0;
 
   const nameLine = { ...words, y: words.y + top, height: nameHeight };
   const nameBox = isWide ? nameLine : drawPartSign(part, nameLine, isWide, look, painter);
   const nameWidth = writeName(names, nameBox, { em: nameHeight / lineHeight }, painter);
   declareNamedData(box, nameBox.x + nameWidth, painter);
   const showsFigure = hasNote && headline?.notes === undefined;
-  if (!showsFigure) writeLine(figures, trimBox(nameBox, nameWidth + em / 3), { anchor: 'end', tone: 'soft' }, painter);
+  if (!showsFigure && !isWide && !hasFaultSign)
+    writeLine(figures, trimBox(nameBox, nameWidth + em / 3), { anchor: 'end', tone: 'soft' }, painter);
   const headlineBox = { ...words, y: nameLine.y + nameHeight, height: headlineHeight };
   if (headline) writeHeadline(headline, headlineBox, look, 'start', painter);
   const noteLine = { ...words, y: headlineBox.y + headlineHeight, height: noteHeight };

@@ -81,7 +81,7 @@ export const serverShape = defineShape<ServerProps>((props, { box, body }, paint
   drawGateBar(entrance, 'shut', 'out of rotation', painter);
 });
 
-/** The queue lies on the link, and is as long as its share of the limit. */
+/** The queue lies on the link, and fills its lane at the limit. */
 function drawQueue(queue: Crowd, lane: Box, painter: Painter): void {
   const { unit } = painter;
   const em = painter.fontSize();

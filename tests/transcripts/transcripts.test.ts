@@ -14,8 +14,11 @@ import { getWorld } from '#worlds/registry/worlds.ts';
 const TOLD = [
   ...['naive', 'two-grab-one', 'worker-dies', 'dead-letters'],
   ...['paused-zombie-fenced', 'kill-the-leader-scripted', 'figure-8', 'lost-reply'],
-  ...['liveness-kills-busy', 'commit-first', 'lose-a-like-scripted', 'bully'],
+  ...['liveness-kills-busy', 'commit-first', 'lose-a-like-scripted', 'bully', 'sandbox-web-app'],
 ];
+
+/** A playground has no end, so only its beginning is told. */
+const PLAYGROUND_MS = 2_000;
 
 /** `TELL=again` regenerates the files. Use it when a transcript should change, and review the diff. */
 const writes = process.env.TELL === 'again';
@@ -27,7 +30,7 @@ function createTranscript(id: string): string {
   const world = getWorld(scenario.world)!;
   const entries: TraceEntry[] = [];
   const simulation = startRun(scenario, world, { onEntry: (entry) => entries.push(entry) });
-  simulation.runUntil(msToMicros(scenario.untilMs));
+  simulation.runUntil(msToMicros(id.startsWith('sandbox-') ? PLAYGROUND_MS : scenario.untilMs));
   const lines = entries.flatMap((entry) => {
     const sentence = world.describeEntry(entry);
     return sentence === undefined ? [] : [`${(entry.atMicros / 1_000_000).toFixed(3).padStart(7)} s  ${sentence.text}`];

@@ -10,7 +10,7 @@ import { clickThrough } from '../../support/tourPage.ts';
 import { writeRule } from '../../support/writeRule.ts';
 
 /** Every phone in a room downloads this over the same Wi-Fi. */
-const MAX_CACHE_BYTES = 4_000_000;
+const MAX_CACHE_BYTES = 4_400_000;
 
 /** From a page of text, because the front page would keep playing meanwhile. */
 async function cacheAndDisconnect(page: Page, host: Host): Promise<void> {

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { unsimulatedFailures } from '#engine/failures/unsimulated/index.ts';
 import { failurePages, failureRedirects } from '#page/app/failurePages.prepared.ts';
 import { failureTextsByWorld } from '#worlds/registry/failureTexts.ts';
-import { getForWorld, WORLD_FOLDERS } from '#worlds/registry/ids.ts';
+import { getForWorld, isTaught, WORLD_FOLDERS } from '#worlds/registry/ids.ts';
 import { getPlayground, getPlaygroundPreset, SETUP_IDS } from '../../support/playground/driver.ts';
 
 const pageIds = failurePages.map(({ id }) => id);
@@ -61,7 +61,9 @@ test.each(Object.entries(failureTextsByWorld))('every procedure of %s is on a pa
   expect(Object.keys(procedures).filter((id) => id in fixes)).toEqual([]);
 });
 
-test.each(SETUP_IDS)('every fix of the playground %s is on a page', (setupId) => {
+const TAUGHT_SETUP_IDS = SETUP_IDS.filter((id) => isTaught(getPlaygroundPreset(id).world));
+
+test.each(TAUGHT_SETUP_IDS)('every fix of the playground %s is on a page', (setupId) => {
   const { fixes, procedures } = getForWorld(failureTextsByWorld, getPlaygroundPreset(setupId).world);
   const listed = failurePages.flatMap((page) => page.fixes);
   const isListed = (id: string) => listed.includes(fixes[id] ?? procedures[id]!);

@@ -83,7 +83,10 @@ const PLAYGROUND = {
 
 export const FAKE_WORLD = {
   processes: [{ kind: 'worker', label: 'worker', countParameter: 'workers' }],
-  commands: [{ do: 'outage', end: { recovery: { do: 'recover' } } }],
+  commands: [
+    { do: 'outage', end: { recovery: { do: 'recover' } } },
+    { do: 'redrive', isRemedy: true },
+  ],
   parameters: [],
   metrics: [{ id: 'values', getValues: (all: Values) => Object.entries(all).map(([id, value]) => ({ id, value })) }],
   kernel: { resolveRole: () => undefined },

@@ -23,6 +23,7 @@ const TROUBLESHOOTING: readonly Row[] = [
 ];
 
 const CHALLENGES: readonly Row[] = [
+  { href: to.play('sandbox-web-app'), title: 'Break a whole web app', text: 'Watch one fault spread.' },
   { href: to.programs, title: 'Build it yourself', text: 'Write a worker or Raft itself, then crash it.' },
   { href: to.play('be-the-dispatcher'), title: 'Be the load balancer', text: 'Can you beat round robin?' },
 ];

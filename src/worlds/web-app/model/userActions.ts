@@ -42,16 +42,16 @@ export const webAppActions: readonly StageAction<WebApp>[] = [
   {
     id: 'hang-payments',
     kind: 'press',
-    label: 'Payments hang',
+    label: 'Hang payments',
     icon: 'pause',
     sentence: `The payment provider takes ${HANG_FACTOR} times as long to answer, until you press this again.`,
-    getCurrentLabel: (view) => (isPaymentsHanging(view) ? 'Payments recover' : 'Payments hang'),
+    getCurrentLabel: (view) => (isPaymentsHanging(view) ? 'Repair payments' : 'Hang payments'),
     command: (view) => ({ do: 'slow', target: PAYMENTS, factor: isPaymentsHanging(view) ? 1 : HANG_FACTOR }),
   },
   {
     id: 'stall-database',
     kind: 'press',
-    label: 'Database stalls',
+    label: 'Stall the database',
     icon: 'pause',
     sentence: `Freezes the database for ${STALL_MS / 1_000} s.`,
     getDisabledReason: () => 'The database isn’t running.',
@@ -60,7 +60,7 @@ export const webAppActions: readonly StageAction<WebApp>[] = [
   {
     id: 'restart-cache',
     kind: 'press',
-    label: 'Cache goes down',
+    label: 'Restart the cache',
     icon: 'outage',
     sentence: `The cache is down for ${CACHE_OUTAGE_MS / 1_000} s, and comes back empty.`,
     getDisabledReason: () => 'The cache isn’t running.',
@@ -69,7 +69,7 @@ export const webAppActions: readonly StageAction<WebApp>[] = [
   {
     id: 'import',
     kind: 'press',
-    label: 'Bulk import',
+    label: `Import ${IMPORT_SIZE} jobs`,
     icon: 'add',
     sentence: `Adds ${IMPORT_SIZE} jobs to the job queue. Each one needs the database.`,
     getDisabledReason: () => 'The job queue isn’t running.',

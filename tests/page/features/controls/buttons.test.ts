@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { openPlayground, SETUP_IDS } from '../../../support/playground/driver.ts';
 
 const VERB =
-  /^(Add|Break|Cut|Deploy|End|Extend|Fail|Fix|Forward|Freeze|Import|Kill|Like|Lose|Nominate|Poison|Read|Redrive|Repair|Reset|Restart|Send|Slow|Stall|Start|Step|Stop|Upload|Use|Write)\b/;
+  /^(Add|Break|Cut|Deploy|End|Extend|Fail|Fix|Forward|Freeze|Hang|Import|Kill|Like|Lose|Nominate|Poison|Read|Redrive|Repair|Reset|Restart|Send|Slow|Stall|Start|Step|Stop|Upload|Use|Write)\b/;
 
 /** These always have a target. */
-const NEVER_DISABLED = ['bulk-import', 'send-job'];
+const NEVER_DISABLED = ['bulk-import', 'hang-payments', 'send-job'];
 
 test.for(SETUP_IDS)('the buttons of %s and its world are verbs, and a disabled one has a reason', (preset) => {
   const player = openPlayground(preset, 0);

@@ -38,7 +38,7 @@ const containPayments: Dare<WebApp> = {
   stages: [
     {
       say: 'Make 5 views fail through payments alone',
-      hint: 'Browsing never calls payments, but it needs the same threads. Press “Payments hang”, and watch them fill up.',
+      hint: 'Browsing never calls payments, but it needs the same threads. Press “Hang payments”, and watch them fill up.',
       countsWhile: 'only payments is broken',
       when: [
         paymentsIsOut,
@@ -68,7 +68,7 @@ const reviveTheSite: Dare<WebApp> = {
   stages: [
     {
       say: 'Fail 60 views while every part is healthy',
-      hint: 'Press “Database stalls”, and wait until it’s back. The retries that piled up meanwhile keep it busy.',
+      hint: 'Press “Stall the database”, and wait until it’s back. The retries that piled up meanwhile keep it busy.',
       countsWhile: 'every part is healthy',
       when: [
         flag('Let every part run normally again.', isRunningNormally),
@@ -104,7 +104,7 @@ const importQuietly: Dare<WebApp> = {
   stages: [
     {
       say: 'Have 150 unfinished jobs',
-      hint: 'Press “Bulk import”. Each job needs the database that the site uses too.',
+      hint: 'Import the jobs. Each one needs the database that the site uses too.',
       when: [level('Add jobs until 150 are unfinished.', metric('backlog'), { min: 150 })],
     },
     {

@@ -17,7 +17,7 @@ import { type DatabaseFact, toQueryFields } from './facts.ts';
 import { type AnswerMessage, type CallMessage, isAbandoned, type Query } from './messages.ts';
 import { varyMicros } from './timing.ts';
 
-export type OpenQuery = { readonly from: Address; readonly thread: number; readonly request: Query };
+type OpenQuery = { readonly from: Address; readonly thread: number; readonly request: Query };
 
 export type DatabaseData = {
   readonly waiting: PersistentDeque<OpenQuery>;

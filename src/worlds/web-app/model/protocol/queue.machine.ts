@@ -53,7 +53,7 @@ type Effect = EffectOf<QueueSpec>;
 type Result = ResultOf<QueueSpec>;
 
 /** The workers count as dead after this long without a heartbeat. */
-export const SILENCE_MS = 3_000;
+const SILENCE_MS = 3_000;
 
 const EMPTY: QueueData = { lastQueuedId: 0, lastDeliveredId: 0, returnedIds: [], unacked: [], prefetch: 0 };
 

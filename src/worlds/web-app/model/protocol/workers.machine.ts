@@ -23,7 +23,7 @@ import {
 } from './messages.ts';
 
 /** A thread resizes a photo, and then saves it in the database. */
-export type Task = { readonly jobId: number; readonly step: 'resizing' | 'saving' };
+type Task = { readonly jobId: number; readonly step: 'resizing' | 'saving' };
 
 /** All workers together, as one process. */
 export type WorkersData = {

@@ -100,7 +100,10 @@ function createReader(id: number, tracer: JobTracer) {
       case 'itemCreated':
       case 'requestRetried': {
         const span = requestSpan(`${ROUTE_NOUNS[route]}, attempt ${attempt}`);
-        attempts.set(attempt, tracer.begin(USER_TRACK, { ...span, describeWait: () => 'The user waits' }));
+        attempts.set(
+          attempt,
+          tracer.begin(USER_TRACK, { ...span, describeWait: () => 'The user waits for the response' }),
+        );
         break;
       }
       case 'attemptFailed':
@@ -124,7 +127,7 @@ function createReader(id: number, tracer: JobTracer) {
         tracer.end(place, 'no app server in rotation', 'failed');
         break;
       case 'requestQueued':
-        tracer.begin(place, { ...waitSpan(`Waits for a thread of ${address}`), tone: 'delayed', parent, ...held });
+        tracer.begin(place, { ...waitSpan(`Waits for a thread of ${address}`), tone: 'suspect', parent, ...held });
         break;
       case 'requestDropped':
         tracer.end(place);

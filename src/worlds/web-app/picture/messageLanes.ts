@@ -14,12 +14,12 @@ type Overload = { readonly labels: readonly [long: string, short: string]; reado
 
 /** By the state of an app server or of the database. A band for each request would be too short to read. */
 export const OVERLOADS: { readonly [state: string]: Overload | undefined } = {
-  saturated: { labels: ['all threads busy', 'busy'], tone: 'delayed' },
+  saturated: { labels: ['all threads busy', 'busy'], tone: 'suspect' },
   full: { labels: ['queue full', 'full'], tone: 'failed' },
-  behind: { labels: ['queries pile up', 'behind'], tone: 'delayed' },
+  behind: { labels: ['queries pile up', 'behind'], tone: 'suspect' },
 };
 
-const BACKLOG: LaneStatus = { labels: ['long backlog', 'backlog'], tone: 'delayed' };
+const BACKLOG: LaneStatus = { labels: ['long backlog', 'backlog'], tone: 'suspect' };
 
 /** The lanes of the Messages view. It opens with one request's path in front of the others. */
 export const lanes: LaneDescription<WebApp> = {

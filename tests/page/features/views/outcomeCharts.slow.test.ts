@@ -40,14 +40,18 @@ function expectAgreement(player: PlaygroundDriver): OutcomeHistory {
   for (const index of [2, Math.floor(last / 2), last - 2, last]) {
     player.state.seek(history.times[index]!);
     const drawn = drawTexts(history, index);
-    for (const { outcome, line, counterfactualLine } of readScore(player).meters) {
+    for (const meter of readScore(player).meters) {
+      const { outcome, gauge } = meter;
+      const { line, counterfactualLine } = gauge ?? meter;
       const series = history.series.find(({ label }) => label === outcome.label)!;
       const figures = [line, counterfactualLine].flatMap((points) => points.at(-1)?.[1] ?? []);
       expect(
         [series.values[index], series.counterfactualValues[index]].slice(0, figures.length),
         outcome.label,
       ).toEqual(figures);
-      const [own, ...counterfactual] = figures.map((figure) => formatOutcome(outcome, figure));
+      const [own, ...counterfactual] = figures.map((figure) =>
+        gauge ? `${Math.round(100 * figure)}%` : formatOutcome(outcome, figure),
+      );
       const words = [outcome.label, own, ...counterfactual.map((text) => `(${text})`)];
       for (const texts of drawn) expect(texts).toEqual(expect.arrayContaining(words));
     }

@@ -24,7 +24,9 @@ export function PagedJobs({ location: { count, jobs }, children }: PagedJobsProp
           {`Show ${nextCount} more`}
         </Button>
       )}
-      {nextCount === 0 && count > shown.length && <p className={shared.soft}>{`and ${count - shown.length} more`}</p>}
+      {nextCount === 0 && shown.length > 0 && count > shown.length && (
+        <p className={shared.soft}>{`and ${count - shown.length} more`}</p>
+      )}
     </>
   );
 }

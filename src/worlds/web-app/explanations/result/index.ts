@@ -45,7 +45,7 @@ function getPeriodFacts(trace: readonly AnyEntry[], untilMicros: Micros): Result
     }
     if (kind === 'slowed' && data.factor > 1) {
       const label = `${data.factor}× slower`;
-      periods.begin(slowKey, atMicros, () => ({ kind: 'slow', process, label, shortLabel: 'slow', tone: 'delayed' }));
+      periods.begin(slowKey, atMicros, () => ({ kind: 'slow', process, label, shortLabel: 'slow', tone: 'suspect' }));
     }
   }
   return periods.getFacts(untilMicros);

@@ -41,6 +41,9 @@ const TONES = {
   internal: 'waiting',
 } as const;
 
+/** A gauge is the share that works, so more of it is better. */
+const GAUGE_STYLE = { tone: 'working', minTop: 1, format: (share: number) => `${Math.round(100 * share)}%` } as const;
+
 /** Reads the outcomes of a whole run. A task can be abandoned: the next one continues its work. */
 export class OutcomeReader {
   private readonly sampler: MetricSampler;
@@ -54,7 +57,7 @@ export class OutcomeReader {
     now?: () => number,
   ) {
     const { outcomes } = playground;
-    const labels = outcomes.map(({ label }) => label);
+    const labels = outcomes.map(({ label, gauge }) => gauge?.metricId ?? label);
     const createSampler = () => new MetricSampler(labels, now, (world, run) => takeSample(world, outcomes, run).values);
     this.sampler = createSampler();
     this.previewSampler = createSampler();
@@ -198,7 +201,11 @@ function toSeries(
   const counterfactualByTime = new Map(counterfactualSamples.map((sample) => [sample.atMicros, sample]));
   const aligned = samples.map(({ atMicros }) => counterfactualByTime.get(atMicros));
   return outcomes.flatMap((outcome) => {
-    const read = (to: MetricSample) => readFigure(outcome, { from: to.atMicros < openingMicros ? to : opening, to });
+    const { gauge } = outcome;
+    const read = (to: MetricSample) =>
+      gauge
+        ? to.values.get(gauge.metricId)!
+        : readFigure(outcome, { from: to.atMicros < openingMicros ? to : opening, to });
     const values = samples.map(read);
     const counterfactualValues = aligned.map((sample) => sample && read(sample));
     if (outcome.isRare && ![...values, ...counterfactualValues].some(Boolean)) return [];
@@ -209,6 +216,7 @@ function toSeries(
       counterfactualValues,
       minTop: Math.max(2, outcome.limit ?? MIN_TOP[outcome.unit ?? 'count']),
       format: (value: number) => formatOutcome(outcome, value),
+      ...(gauge && GAUGE_STYLE),
     };
   });
 }

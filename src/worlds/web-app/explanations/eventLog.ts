@@ -28,7 +28,7 @@ const DROPS: { readonly [reason in DropReason]: string } = {
   breaker: 'rejects {}, because its circuit breaker is open',
 };
 
-export const nameOf = createNamer(processes);
+const nameOf = createNamer(processes);
 
 function describeMessage(message: WebAppMessage): DroppedMessage {
   const itemId = findRequest(message)?.id;

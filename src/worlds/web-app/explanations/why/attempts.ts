@@ -9,7 +9,7 @@ import type { Entry, WebApp } from '../../model/types.ts';
 export type Run = RunHistory<WebApp>;
 
 /** An entry with which an attempt begins to wait: for a message to arrive, for a thread, or for another part. */
-export type Stage = Entry<'messageSent' | 'requestQueued' | 'callStarted'>;
+type Stage = Entry<'messageSent' | 'requestQueued' | 'callStarted'>;
 
 /** An entry after which an attempt can't succeed. */
 export type Setback = Entry<

@@ -308,8 +308,9 @@ describe('the tools', () => {
     }
   });
 
-  // Leader election draws no client.
-  it.each(PRESET_IDS.filter((id) => id !== 'sandbox-leader'))('send a job from the marked client: %s', (id) => {
+  // Leader election draws no client, and the web app draws a crowd of users.
+  const CLIENT_IDS = PRESET_IDS.filter((id) => !['sandbox-leader', 'sandbox-web-app'].includes(id));
+  it.each(CLIENT_IDS)('send a job from the marked client: %s', (id) => {
     const { state, commands } = openStage(id);
     act(() => state().play());
     const mark = document.querySelector<HTMLElement>('[data-sends-job]')!;

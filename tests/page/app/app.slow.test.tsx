@@ -248,11 +248,11 @@ describe('the search', () => {
     expect(document.title).toBe('Visibility timeout too short for the job · Lockstep');
   });
 
-  it.each(['sandbox', 'Playgrounds'])('finds the twelve set-ups by “%s”', async (query) => {
+  it.each(['sandbox', 'Playgrounds'])('finds the thirteen set-ups by “%s”', async (query) => {
     history.replaceState(null, '', `#/scenarios?q=${query}`);
     render(<App />);
     const links = await screen.findAllByRole('link', { name: /^Playground: / });
-    expect(links).toHaveLength(12);
+    expect(links).toHaveLength(13);
     expect(links[5]).toHaveAttribute('href', '#/play?s=sandbox-raft');
     expect(screen.queryByText(/No page fits/)).toBeNull();
   });

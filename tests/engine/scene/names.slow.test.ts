@@ -56,7 +56,8 @@ test.for(catalogue.presets)('the picture and the cards of $preset use the same n
       if (report === undefined) continue;
       const { title, state } = report;
       expect(name).toBe(title);
-      const drawn = getTexts(marks).join('|').toLowerCase();
+      // A name may wrap.
+      const drawn = getTexts(marks).join(' ').toLowerCase();
       // The smallest shapes have no words.
       if (!/[a-z]/.test(drawn) || UNNAMED[scenario.preset!] === title) continue;
       const [, noun, number] = /^(.*?)(?: (\d+))?$/.exec(title.toLowerCase())!;

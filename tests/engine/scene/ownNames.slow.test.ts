@@ -8,7 +8,18 @@ import { getWorld } from '#worlds/registry/worlds.ts';
 import { collectText } from './layoutProblems.ts';
 import { getLegendTexts, getPreset, runTo, SCREENS } from './support.ts';
 
-const SETUPS = ['retries', 'uneven', 'leader', 'raft', 'reads', 'exactly-once', 'stream', 'database', 'counter'];
+const SETUPS = [
+  'retries',
+  'uneven',
+  'leader',
+  'raft',
+  'reads',
+  'exactly-once',
+  'stream',
+  'database',
+  'counter',
+  'web-app',
+];
 
 const name = (one: string) => ({ one, many: `${one}s` });
 

@@ -1,4 +1,5 @@
 import { sumBy } from '#common/utils/math.ts';
+import { FAULT_TONES } from '#engine/scene/bodies.ts';
 import { getFaults } from '#engine/scene/faults.ts';
 import type { FaultAppearance } from '#engine/scene/scene.ts';
 import type { SceneContext } from '#engine/scene/sceneDescription.ts';
@@ -21,7 +22,7 @@ export type Context = SceneContext<WebApp>;
 /** A fault that has ended. */
 export type Recovery = { readonly from: 'crashed' | 'paused' | 'slowed'; readonly afterMicros: Micros };
 
-/** A `culprit` causes trouble, a `strained` part suffers from another's, and a `past` trouble is over. */
+/** A `culprit` causes trouble or has set it off, a `strained` part suffers from another's, and a `past` trouble is over. */
 export type AlertLevel = 'culprit' | 'strained' | 'past';
 
 export type Alert = { readonly level: AlertLevel } & Readonly<
@@ -29,8 +30,8 @@ export type Alert = { readonly level: AlertLevel } & Readonly<
   | { kind: 'hanging' | 'backlog' }
   | { kind: 'recovered' | 'emptied'; recovery: Recovery }
   | { kind: 'overloaded'; recovery: Recovery | undefined }
-  | { kind: 'import'; count: number }
-  | { kind: 'spike'; factor: number }
+  | { kind: 'import'; count: number; isOver: boolean }
+  | { kind: 'spike'; factor: number; isOver: boolean }
 >;
 
 export type Alerts = { readonly [part in Dependency | typeof USERS]: Alert | undefined };
@@ -86,11 +87,12 @@ const toRecovered = (recovery: Recovery | undefined): Alert | undefined =>
 function findSpike(context: Context): Alert | undefined {
   const rate = context.view.parameters.arrivalRatePerSecond;
   const usualRate = Number(context.startParameters?.arrivalRatePerSecond ?? USUAL_RATE) || USUAL_RATE;
-  if (rate >= MIN_SPIKE_FACTOR * usualRate) return { level: 'culprit', kind: 'spike', factor: rate / usualRate };
+  if (rate >= MIN_SPIKE_FACTOR * usualRate)
+    return { level: 'culprit', kind: 'spike', factor: rate / usualRate, isOver: false };
   const { lastPeak } = getEpisode(context);
   if (lastPeak === undefined || lastPeak.rate < MIN_SPIKE_FACTOR * usualRate) return undefined;
   const factor = lastPeak.rate / usualRate;
-  return isRecent(lastPeak.endMicros, context) ? { level: 'past', kind: 'spike', factor } : undefined;
+  return isRecent(lastPeak.endMicros, context) ? { level: 'past', kind: 'spike', factor, isOver: true } : undefined;
 }
 
 function findCacheAlert(context: Context): Alert | undefined {
@@ -104,31 +106,33 @@ function findQueueAlert(context: Context): Alert | undefined {
   const { lastImport } = getEpisode(context);
   const isLong = countBacklog(context.view) > LONG_BACKLOG;
   if (lastImport !== undefined && lastImport.count > LONG_BACKLOG && isRecent(lastImport.atMicros, context))
-    return { level: isLong ? 'culprit' : 'past', kind: 'import', count: lastImport.count };
+    return { level: isLong ? 'culprit' : 'past', kind: 'import', count: lastImport.count, isOver: !isLong };
   return isLong ? { level: 'strained', kind: 'backlog' } : toRecovered(findRecovery(QUEUE, context));
 }
 
-/** An overloaded database is the culprit only if no other part is sending it the load. */
-function findDatabaseAlert(context: Context, loadSources: readonly (Alert | undefined)[]): Alert | undefined {
-  const recovery = findRecovery(DATABASE, context);
-  const { view } = context;
+function isDatabaseOverloaded(view: View): boolean {
   const waiting = getProcess(view, DATABASE)?.data?.waiting.size ?? 0;
   const queued = sumBy(getProcesses(view, 'server'), ({ data }) => data?.queue.size ?? 0);
-  const holdsUpServers = waiting >= view.parameters.cores && queued >= MIN_OVERLOAD_REQUESTS;
-  if (waiting < MIN_OVERLOAD_QUERIES && !holdsUpServers) return toRecovered(recovery);
-  const isVictim = loadSources.some((alert) => alert?.level === 'culprit');
-  return { level: isVictim ? 'strained' : 'culprit', kind: 'overloaded', recovery };
+  return waiting >= MIN_OVERLOAD_QUERIES || (waiting >= view.parameters.cores && queued >= MIN_OVERLOAD_REQUESTS);
 }
 
+/** An overload outlives its trigger, which stays the culprit. The database is blamed only if no other part is. */
 function findAlerts(context: Context): Alerts {
-  const spike = findSpike(context);
-  const cache = findFaultAlert(CACHE, context) ?? findCacheAlert(context);
-  const queue = findQueueAlert(context);
+  const isOverloaded = isDatabaseOverloaded(context.view);
+  const blame = (alert: Alert | undefined): Alert | undefined =>
+    isOverloaded && alert?.level === 'past' ? { ...alert, level: 'culprit' } : alert;
+  const spike = blame(findSpike(context));
+  const paymentsRecovery = blame(toRecovered(findRecovery(PAYMENTS, context)));
+  const cache = findFaultAlert(CACHE, context) ?? blame(findCacheAlert(context));
+  const queue = blame(findQueueAlert(context));
+  const recovery = findRecovery(DATABASE, context);
+  const isVictim = !recovery && [spike, paymentsRecovery, cache, queue].some((alert) => alert?.level === 'culprit');
+  const overload = { level: isVictim ? 'strained' : 'culprit', kind: 'overloaded', recovery } as const;
   return {
     users: findFaultAlert(USERS, context) ?? spike,
-    payments: findFaultAlert(PAYMENTS, context) ?? toRecovered(findRecovery(PAYMENTS, context)),
+    payments: findFaultAlert(PAYMENTS, context) ?? paymentsRecovery,
     cache,
-    database: findFaultAlert(DATABASE, context) ?? findDatabaseAlert(context, [spike, cache, queue]),
+    database: findFaultAlert(DATABASE, context) ?? (isOverloaded ? overload : toRecovered(recovery)),
     queue: findFaultAlert(QUEUE, context) ?? queue,
   };
 }
@@ -141,6 +145,13 @@ export function getAlerts(context: Context): Alerts {
   return alertsByContext.get(context)!;
 }
 
-/** Whether a call to this part is likely to take long. A backlog doesn't slow the job queue down. */
-export const isSlowToAnswer = (alert: Alert | undefined): boolean =>
-  alert?.kind === 'fault' || alert?.kind === 'hanging' || alert?.kind === 'overloaded';
+/** A part that holds up its callers gives them its colour. */
+export type StuckTone = 'suspect' | 'delayed' | 'failed';
+
+/** Undefined if calls to the part take their usual time. A backlog doesn't slow the job queue down. */
+export function findStuckTone(alert: Alert | undefined): StuckTone | undefined {
+  if (alert?.kind === 'hanging' || alert?.kind === 'overloaded') return 'suspect';
+  if (alert?.kind !== 'fault') return undefined;
+  const tone = FAULT_TONES[alert.fault.kind];
+  return tone === 'suspect' || tone === 'delayed' ? tone : 'failed';
+}

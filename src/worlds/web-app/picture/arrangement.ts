@@ -1,16 +1,19 @@
 import { clamp } from '#common/utils/math.ts';
 import { place, placeOne } from '#engine/scene/arranging.ts';
 import { sCurve } from '#engine/scene/edges.ts';
+import { MIN_FONT_PX } from '#engine/scene/painter.ts';
 import { type Box, centredBox, divideBox, getCentre, type Point } from '#engine/scene/parts/box.ts';
 import type { Arrangement, Curve, MessageRoute, Placement } from '#engine/scene/sceneDescription.ts';
 import { dispatcher, NARROW_NAME_HEIGHT } from '#engine/scene/shapes/dispatcher.ts';
 import { splitBox, trimBox, trimTop } from '#engine/scene/shapes/rowParts.ts';
-import type { Address } from '#engine/simulation/kernel/types.ts';
+import { areConnected } from '#engine/simulation/kernel/network.ts';
+import type { Address, Rule } from '#engine/simulation/kernel/types.ts';
 import {
   BALANCER,
   CACHE,
   DATABASE,
   DEPENDENCIES,
+  type Dependency,
   PAYMENTS,
   QUEUE,
   USERS,
@@ -42,14 +45,18 @@ import { retriesShape, routesShape, usersShape } from './shapes/users.ts';
 /** The `via` of a retried request's route. */
 export const RETRY_ROUTE = 'retry';
 
-const MIN_WIDE = { width: 660, height: 320 } as const;
-const MIN_COMPACT = { width: 325, height: 196 } as const;
+const MIN_WIDE = { width: 600, height: 280 } as const;
+const MIN_COMPACT = { width: 300, height: 160 } as const;
+const MIN_FULL_TEXT_WIDTH = 520;
+const TRUNK_CORNER = 16;
+/** Between the users and the load balancer below them. */
+const RETRY_GAP = { min: 36, max: 70 } as const;
 /** The picture's greatest height, as a share of its width. */
 const MAX_ASPECT = { wide: 0.62, compact: 1.15 } as const;
 /** The relative widths of the columns. */
 const COLUMNS = {
-  wide: { users: 14, balancer: 14, lanes: 11, servers: 17, hub: 7, parts: 37 },
-  compact: { users: 16, balancer: 2, lanes: 11.5, servers: 23.5, hub: 7, parts: 40 },
+  wide: { users: 14.8, balancer: 13.5, lanes: 11, servers: 17, trunk: 5.5, parts: 38.2 },
+  compact: { users: 16, balancer: 3, lanes: 10.5, servers: 24.5, trunk: 6.5, parts: 39.5 },
 } as const;
 
 type Columns = { readonly [name in keyof typeof COLUMNS.wide]: Box };
@@ -78,7 +85,7 @@ function placeBalancer(centre: Point, side: number, unit: number): Placement {
 function placeWideFront({ users: column, balancer: gap }: Columns, unit: number): Front {
   const { y } = getCentre(column);
   const side = clamp(0.36 * gap.width, 44 * unit, 72 * unit);
-  const balancer = placeBalancer({ x: gap.x + 0.5 * gap.width, y }, side, unit);
+  const balancer = placeBalancer({ x: gap.x + 0.48 * gap.width, y }, side, unit);
   const height = 0.31 * column.height;
   const users = { ...column, y: y + side / 2 - height, height };
   const routes = { ...column, y: users.y + height + 14 * unit, height: 0.33 * column.height };
@@ -91,28 +98,35 @@ function placeWideFront({ users: column, balancer: gap }: Columns, unit: number)
     balancer,
     link: sCurve({ x: gap.x, y }, leftOf(balancer.body), 'x'),
     retryCurve: [start, { x: (start.x + end.x) / 2, y: start.y }, { x: end.x, y: start.y }, end],
-    retryLabel: { x: gap.x, y: start.y - labelHeight - 8 * unit, width: end.x + 8 * unit - gap.x, height: labelHeight },
+    retryLabel: {
+      x: gap.x,
+      y: start.y - labelHeight - 8 * unit,
+      width: end.x + 16 * unit - gap.x,
+      height: labelHeight,
+    },
     serversTop: column.y,
   };
 }
 
-function placeCompactFront({ users: column, hub }: Columns, unit: number): Front {
-  const routes = { ...column, width: hub.x - column.x, height: clamp(0.125 * column.height, 30 * unit, 40 * unit) };
+/** `unit` follows the size of the text. */
+function placeCompactFront({ users: column, trunk }: Columns, unit: number): Front {
+  const routes = { ...column, width: trunk.x - column.x, height: clamp(0.125 * column.height, 30 * unit, 40 * unit) };
   const rest = trimTop(column, routes.height + 6 * unit);
-  const users = { ...rest, height: clamp(0.32 * rest.height, 50 * unit, 100 * unit) };
   const side = clamp(0.16 * rest.height, 28 * unit, 42 * unit);
+  const room = rest.height - side - NARROW_NAME_HEIGHT * unit;
+  const users = { ...rest, height: Math.min(0.34 * rest.height, 100 * unit, room - RETRY_GAP.min * unit) };
   const bottom = users.y + users.height;
-  const lowestY = rest.y + rest.height - NARROW_NAME_HEIGHT * unit - side;
-  const gap = Math.min(lowestY - bottom, 76 * unit);
-  const x = column.x + 23 * unit;
+  const gap = Math.min(room - users.height, RETRY_GAP.max * unit);
+  const x = column.x + 25 * unit;
   const balancer = placeBalancer({ x, y: bottom + gap + side / 2 }, side, unit);
-  // The retries pass behind their label, and the other requests beside it.
-  const retryLabel = centredBox({ x, y: bottom + gap / 2 - 4 * unit }, 44 * unit, 28 * unit);
-  const start = { x: users.x + users.width - 7 * unit, y: bottom };
+  // The retries start at their label, and the other requests pass beside it.
+  const retryLabel = { x: column.x, y: bottom + unit, width: 42 * unit, height: 27 * unit };
+  const start = { x: column.x + 47 * unit, y: bottom };
   const end = { x: x + 0.36 * side, y: balancer.body.y + 0.25 * side };
-  const link: Curve = [start, { ...start, y: end.y - 8 * unit }, { ...start, y: end.y - 8 * unit }, end];
-  const retryCurve = sCurve({ x, y: bottom }, topOf(balancer.body), 'y');
-  return { routes, users, balancer, link, retryCurve, retryLabel, serversTop: rest.y };
+  const bend = { ...start, y: end.y - 8 * unit };
+  const tip = { x: x - 3 * unit, y: balancer.body.y };
+  const retryCurve = sCurve({ ...tip, y: retryLabel.y + retryLabel.height + unit }, tip, 'y');
+  return { routes, users, balancer, link: [start, bend, bend, end], retryCurve, retryLabel, serversTop: rest.y };
 }
 
 /** The workers stand between the job queue and the database, with room for their links. */
@@ -132,8 +146,8 @@ function placeParts(column: Box, isWide: boolean, unit: number) {
 /** Of the height that all servers share. */
 const MAX_SERVER_SHARE = 0.36;
 
-function placeServers(servers: readonly Address[], { lanes, hub }: Columns, top: number): Placement[] {
-  const all = { ...trimTop(lanes, top - lanes.y), width: hub.x - lanes.x };
+function placeServers(servers: readonly Address[], { lanes, trunk }: Columns, top: number): Placement[] {
+  const all = { ...trimTop(lanes, top - lanes.y), width: trunk.x - lanes.x };
   const height = all.height * Math.min(1, MAX_SERVER_SHARE * servers.length);
   const boxes = splitBox(
     centredBox(getCentre(all), all.width, height),
@@ -144,33 +158,76 @@ function placeServers(servers: readonly Address[], { lanes, hub }: Columns, top:
   return boxes.map((box, i) => place(servers[i]!, box, 'fitted', trimBox(box, lanes.width)));
 }
 
+/** Rightwards to a trunk that all links of a tier share, along it, and rightwards again. */
+function getTrunkCurves(from: Point, to: Point, x: number, unit: number): Curve[] {
+  const rise = to.y - from.y;
+  const radius = Math.min(TRUNK_CORNER * unit, Math.abs(rise) / 2, x - from.x, to.x - x);
+  const turn = Math.sign(rise) * radius;
+  const [first, second] = [
+    { x, y: from.y },
+    { x, y: to.y },
+  ];
+  const [into, along] = [
+    { ...first, x: x - radius },
+    { x, y: from.y + turn },
+  ];
+  const [before, out] = [
+    { x, y: to.y - turn },
+    { ...second, x: x + radius },
+  ];
+  return [
+    sCurve(from, into, 'x'),
+    [into, first, first, along],
+    sCurve(along, before, 'y'),
+    [before, second, second, out],
+    sCurve(out, to, 'x'),
+  ];
+}
+
+/** Where the cut links of a box end, in turn, as shares of its height from the middle. */
+const CUT_PORTS = [-0.38, 0.38, -0.2, 0.2, -0.29, 0.29, -0.1, 0.1];
+
+/** Working links meet in the middle of a box. A cut one has ends of its own, so that its mark lies on no other. */
+function getCallRoutes(
+  servers: readonly Placement[],
+  parts: { readonly [part in Dependency]: Box },
+  column: Box,
+  rules: readonly Rule[],
+  unit: number,
+): MessageRoute[] {
+  const links = servers.flatMap(({ address, body }) => DEPENDENCIES.map((to) => ({ from: address, to, body })));
+  const cuts = links.filter(({ from, to }) => !areConnected(rules, from, to));
+  return links.map((link) => {
+    const { from, to, body } = link;
+    const getShare = (end: 'from' | 'to') => CUT_PORTS[cuts.filter((cut) => cut[end] === link[end]).indexOf(link)] ?? 0;
+    const start = rightOf({ ...body, y: body.y + getShare('from') * body.height });
+    const end = leftOf({ ...parts[to], y: parts[to].y + getShare('to') * parts[to].height });
+    return { from, to, curves: getTrunkCurves(start, end, column.x + 0.38 * column.width, unit) };
+  });
+}
+
 export function arrange({ view }: Context, room: Box, unit: number): Arrangement<WebApp> {
   const isWide = room.width >= MIN_WIDE.width * unit && room.height >= MIN_WIDE.height * unit;
   const size = isWide ? 'wide' : 'compact';
   const area = centredBox(getCentre(room), room.width, Math.min(room.height, MAX_ASPECT[size] * room.width));
   const boxes = divideBox(area, Object.values(COLUMNS[size]), 'x', 0);
   const columns = Object.fromEntries(Object.keys(COLUMNS[size]).map((name, i) => [name, boxes[i]])) as Columns;
-  const front = (isWide ? placeWideFront : placeCompactFront)(columns, unit);
+  const hasFullText = room.width >= MIN_FULL_TEXT_WIDTH * unit && room.height >= MIN_WIDE.height * unit;
+  const textUnit = hasFullText ? (unit * MIN_FONT_PX.x) / MIN_FONT_PX.y : unit;
+  const front = isWide ? placeWideFront(columns, unit) : placeCompactFront(columns, textUnit);
   const servers = placeServers(listServers(view), columns, front.serversTop);
   const parts = placeParts(columns.parts, isWide, unit);
 
-  // All calls meet at one point, so that their links don't cross.
-  const hub = { x: getCentre(columns.hub).x, y: (front.serversTop + area.y + area.height) / 2 };
+  const lanesTrunkX = columns.lanes.x - (isWide ? 0.1 : 0.3) * columns.balancer.width;
   const routes: MessageRoute[] = [
     { from: USERS, to: BALANCER, curves: [front.link] },
     { from: USERS, to: BALANCER, via: RETRY_ROUTE, curves: [front.retryCurve] },
-    ...servers.flatMap(({ address, box, body }) => [
-      {
-        from: BALANCER,
-        to: address,
-        curves: [sCurve(rightOf(front.balancer.body), leftOf(box), 'x'), sCurve(leftOf(box), leftOf(body), 'x')],
-      },
-      ...DEPENDENCIES.map((to) => ({
-        from: address,
-        to,
-        curves: [sCurve(rightOf(body), hub, 'x'), sCurve(hub, leftOf(parts[to]), 'x')],
-      })),
-    ]),
+    ...servers.map(({ address, body }) => ({
+      from: BALANCER,
+      to: address,
+      curves: getTrunkCurves(rightOf(front.balancer.body), leftOf(body), lanesTrunkX, unit),
+    })),
+    ...getCallRoutes(servers, parts, columns.trunk, view.rules(), unit),
     { from: QUEUE, to: WORKERS, curves: [sCurve(topOf(parts.queue), bottomOf(parts.workers), 'y')] },
     { from: WORKERS, to: DATABASE, curves: [sCurve(topOf(parts.workers), bottomOf(parts.database), 'y')] },
   ];
@@ -178,7 +235,6 @@ export function arrange({ view }: Context, room: Box, unit: number): Arrangement
   const getRetriesProps = (context: Context) => ({
     perSecond: getRetryRate(context),
     curve: front.retryCurve,
-    hasPlate: !isWide,
   });
   return {
     groups: [
@@ -198,7 +254,7 @@ export function arrange({ view }: Context, room: Box, unit: number): Arrangement
     links: listLinks(view),
     routes,
     isTight: true,
-    hasFullText: isWide,
+    hasFullText,
     axis: 'x',
     overflows: area.width < MIN_COMPACT.width * unit || area.height < MIN_COMPACT.height * unit,
   };

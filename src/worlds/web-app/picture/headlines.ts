@@ -7,13 +7,10 @@ import type { Headline } from './shapes/card.ts';
 
 const PAST_FAULTS = { crashed: 'down', paused: 'frozen', slowed: 'slow' } as const;
 
-function formatSeconds({ afterMicros }: Recovery): string {
+function describeRecovery({ from, afterMicros }: Recovery): string[] {
   const seconds = afterMicros / MICROS_PER_SECOND;
-  return `${seconds < 1 ? round1(seconds) : Math.round(seconds)} s`;
-}
-
-function describeRecovery(recovery: Recovery): string[] {
-  const [was, time] = [`was ${PAST_FAULTS[recovery.from]}`, formatSeconds(recovery)];
+  const time = `${seconds < 1 ? round1(seconds) : Math.round(seconds)} s`;
+  const was = `was ${PAST_FAULTS[from]}`;
   return [`${was} for ${time}`, `${was} ${time}`, was];
 }
 
@@ -28,23 +25,19 @@ function getWords(alert: Alert): Pick<Headline, 'texts' | 'notes'> {
     case 'recovered':
       return { texts: describeRecovery(alert.recovery), notes: ['has recovered', 'recovered'] };
     case 'emptied':
-      return { texts: ['came back empty', 'emptied'], notes: describeRecovery(alert.recovery) };
-    case 'overloaded': {
-      const { recovery } = alert;
-      if (recovery === undefined) return { texts: ['overloaded'] };
-      const back = `back after ${formatSeconds(recovery)} ${PAST_FAULTS[recovery.from]}`;
-      return { texts: ['overloaded'], notes: [back, ...describeRecovery(recovery)] };
-    }
+      return { texts: ['came back empty', 'back empty', 'emptied'], notes: describeRecovery(alert.recovery) };
+    case 'overloaded':
+      if (alert.recovery === undefined) return { texts: ['overloaded'] };
+      return { texts: describeRecovery(alert.recovery), notes: ['back, but overloaded', 'now overloaded'] };
     case 'import': {
       const notes = [`of ${formatCounted(alert.count, 'job')}`];
-      if (alert.level !== 'past') return { texts: ['bulk import', 'import'], notes };
+      if (!alert.isOver) return { texts: ['bulk import', 'import'], notes };
       return { texts: ['had a bulk import', 'had an import'], notes };
     }
     case 'spike': {
       const times = `${round1(alert.factor)}×`;
-      if (alert.level !== 'past')
-        return { texts: [`${times} traffic`, times], notes: ['a spike in traffic', 'traffic'] };
-      return { texts: [`was ${times} traffic`, `was ${times}`], notes: ['the spike is over', 'spike over', 'traffic'] };
+      if (!alert.isOver) return { texts: [`${times} traffic`, times], notes: ['a spike in traffic', 'traffic'] };
+      return { texts: [`${times} traffic`, `was ${times}`], notes: ['the spike is over', 'traffic'] };
     }
   }
 }

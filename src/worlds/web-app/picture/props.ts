@@ -3,7 +3,7 @@ import { FAULT_TONES, keepsBody } from '#engine/scene/bodies.ts';
 import { parseAddress } from '#engine/simulation/kernel/addresses.ts';
 import { getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
 import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
-import { getRecentRate, getRecentRise } from '../model/metrics.ts';
+import { getRecentRate } from '../model/metrics.ts';
 import { isInRotation } from '../model/protocol/balancer.machine.ts';
 import {
   BALANCER,
@@ -16,8 +16,7 @@ import {
   WORKERS,
 } from '../model/protocol/messages.ts';
 import { countCalls, NEW_SERVER, type ServerData } from '../model/protocol/server.ts';
-import { countThreads } from '../model/protocol/workers.machine.ts';
-import { type Context, countBacklog, countCachedKeys, findFault, getAlerts, isSlowToAnswer } from './alerts.ts';
+import { type Context, countBacklog, countCachedKeys, findFault, findStuckTone, getAlerts } from './alerts.ts';
 import { getHealth, getTotals } from './condition.ts';
 import { toHeadline } from './headlines.ts';
 import { type Crowd, countCrowd } from './shapes/amounts.ts';
@@ -61,14 +60,16 @@ function findFaultCaption(address: Address, { view }: Context): Caption | undefi
   return fault && !keepsBody(fault.kind) ? { captions: fault.labels, tone: FAULT_TONES[fault.kind] } : undefined;
 }
 
-function getServerCaption({ breaker }: ServerData, { total, waits }: Threads): Caption {
+function getServerCaption({ breaker, callCount, queue }: ServerData, { total, waits }: Threads): Caption {
   if (breaker.is !== 'closed')
     return { captions: [breaker.is === 'open' ? 'breaker open' : 'breaker half-open', 'breaker'], tone: 'suspect' };
   if (total === undefined)
     return { captions: ['async: no thread blocks', 'async: none blocks', 'async'], tone: undefined };
-  const stuck = waits.find(({ count, isStuck }) => isStuck && count >= total / 2);
+  const stuck = waits.find(({ count, stuckTone }) => stuckTone && count >= total / 2);
   if (stuck !== undefined)
-    return { captions: [`blocked on ${stuck.target}`, 'threads blocked', 'blocked'], tone: 'suspect' };
+    return { captions: [`blocked on ${stuck.target}`, `on ${stuck.target}`, 'blocked'], tone: 'suspect' };
+  if (callCount >= total && queue.size >= total)
+    return { captions: ['no thread is free', 'all busy'], tone: 'suspect' };
   return { captions: [formatCounted(total, 'blocking thread'), formatCounted(total, 'thread')], tone: undefined };
 }
 
@@ -80,14 +81,15 @@ export function getServerProps(address: Address, context: Context): ServerProps 
   const waits = DEPENDENCIES.map((target) => ({
     target,
     count: countCalls(server, target),
-    isStuck: isSlowToAnswer(alerts[target]),
+    stuckTone: findStuckTone(alerts[target]),
   }));
   const threads = { total: waitsAsync ? undefined : threadCount, waits, bulkhead };
   const { number } = parseAddress(address);
   const isOut = isOutOfRotation(address, context);
   const outCaption = isOut ? ({ captions: ['out of rotation'], tone: 'failed' } as const) : undefined;
   return {
-    names: [`app server ${number}`, `server ${number}`, `S${number}`],
+    names: [`app server ${number}`],
+    abbreviation: `A${number}`,
     threads,
     queue: toCrowd(server.queue, view.nowMicros),
     isOutOfRotation: isOut,
@@ -110,17 +112,9 @@ export function getPaymentsProps(context: Context): PaymentsProps {
   };
 }
 
-/** Fewer reads than this give no hit rate. */
-const MIN_READS = 5;
-
 export function getCacheProps(context: Context): CacheProps {
-  const { view } = context;
-  const [cached, keys] = [countCachedKeys(view), view.parameters.photos];
-  const getRise = (id: 'cacheReads' | 'cacheHits') => getRecentRise(getTotals(context), id, view.nowMicros);
-  const figures =
-    getRise('cacheReads') < MIN_READS
-      ? [`${cached} of ${formatCounted(keys, 'key')}`, formatCounted(cached, 'key')]
-      : [`${Math.round((100 * getRise('cacheHits')) / getRise('cacheReads'))}% hits`];
+  const [cached, keys] = [countCachedKeys(context.view), context.view.parameters.photos];
+  const figures = [`${cached} of ${formatCounted(keys, 'key')}`, formatCounted(cached, 'key')];
   return { headline: toHeadline(getAlerts(context).cache), figures, cached, keys };
 }
 
@@ -136,7 +130,7 @@ export function getDatabaseProps(context: Context): DatabaseProps {
   const [runs, waits] = [countCrowd(running), countCrowd(waiting)];
   return {
     headline: toHeadline(getAlerts(context).database),
-    figures: [formatCounted(runs + waits, 'query', 'queries')],
+    figures: [],
     details: [`${runs} running, ${waits} waiting`, `${runs} run, ${waits} wait`],
     cores: view.parameters.cores,
     running,
@@ -156,16 +150,16 @@ export function getQueueProps(context: Context): QueueProps {
 
 export function getWorkersProps(context: Context): PoolProps {
   const { view } = context;
-  const workers = getProcess(view, WORKERS)?.data ?? { tasks: [], backlog: 0 };
-  const countTasks = (step: string) => workers.tasks.filter((task) => task?.step === step).length;
+  const tasks = getProcess(view, WORKERS)?.data?.tasks ?? [];
+  const countTasks = (step: string) => tasks.filter((task) => task?.step === step).length;
   const waits = [
-    { target: DATABASE, count: countTasks('saving'), isStuck: isSlowToAnswer(getAlerts(context).database) },
-    { target: undefined, count: countTasks('resizing'), isStuck: false },
+    { target: DATABASE, count: countTasks('saving'), stuckTone: findStuckTone(getAlerts(context).database) },
+    { target: undefined, count: countTasks('resizing'), stuckTone: undefined },
   ] as const;
-  const total = Math.max(countThreads(workers, view.parameters), waits[0].count + waits[1].count);
+  const total = Math.max(view.parameters.workerThreads, waits[0].count + waits[1].count);
   const caption = { captions: [total === 0 ? 'paused' : formatCounted(total, 'thread')], tone: undefined };
   return {
-    names: ['workers'],
+    names: ['worker pool', 'workers'],
     threads: { total, waits, bulkhead: 0 },
     ...(findFaultCaption(WORKERS, context) ?? caption),
   };

@@ -1,18 +1,19 @@
 import type { LegendEntry, MessageAppearance } from '#engine/scene/scene.ts';
 import type { SceneDescription, StrongLink } from '#engine/scene/sceneDescription.ts';
-import { DATABASE, QUEUE, USERS, type WebAppMessage, WORKERS } from '../model/protocol/messages.ts';
+import { DATABASE, DEPENDENCIES, QUEUE, USERS, type WebAppMessage, WORKERS } from '../model/protocol/messages.ts';
 import type { WebApp } from '../model/types.ts';
-import { type Context, getAlerts, isSlowToAnswer } from './alerts.ts';
+import { type Context, findStuckTone, getAlerts, type StuckTone } from './alerts.ts';
 import { arrange, RETRY_ROUTE } from './arrangement.ts';
-import { findBottleneck } from './condition.ts';
 import { describeNode } from './descriptions.ts';
 import { getNetworkFaults, listLinks, listServers } from './links.ts';
-import { JOB_SYMBOL, REQUEST_SYMBOL } from './shapes/amounts.ts';
+import { JOB_SYMBOL, REQUEST_HUE, REQUEST_SYMBOL, RETRY_HUE } from './shapes/amounts.ts';
+import { TILE_COLOUR } from './shapes/signs.ts';
+import { explainTile } from './shapes/threads.ts';
 
-const STUCK_HUE = 70;
-const REQUEST_DOT = { form: 'dot', isSmall: true, hue: 265 } as const;
-const RETRY_DOT = { ...REQUEST_DOT, hue: 45 } as const;
-const ANSWER_DOT = { form: 'dot', isSmall: true, isMinor: true } as const;
+const STUCK_HUES: { readonly [tone in StuckTone]: number } = { suspect: 70, delayed: 240, failed: 45 };
+const REQUEST_DOT = { form: 'dot', isSmall: true, hue: REQUEST_HUE } as const;
+const RETRY_DOT = { ...REQUEST_DOT, hue: RETRY_HUE } as const;
+const ANSWER_DOT = { ...REQUEST_DOT, isMinor: true } as const;
 
 /** Pings and heartbeats aren't drawn. An answer is never hollow, because a ring is an abandoned request. */
 function getMessageAppearance(message: WebAppMessage, from: string): MessageAppearance | undefined {
@@ -33,30 +34,22 @@ function getMessageAppearance(message: WebAppMessage, from: string): MessageAppe
   }
 }
 
-/** The way from the stuck threads to the part that they wait for, and from a flood of jobs to the database. */
+/** The way from the app servers to a part that holds up their calls, and from a flood of jobs to the database. */
 function getStrongLinks(context: Context): StrongLink[] {
   const alerts = getAlerts(context);
-  const to = findBottleneck(context.view)?.target;
-  const calls = to && isSlowToAnswer(alerts[to]) ? listServers(context.view).map((from) => ({ from, to })) : [];
-  const isFlooded = alerts.queue?.kind === 'import' && alerts.database?.kind === 'overloaded';
-  const jobs = isFlooded ? [QUEUE, DATABASE].map((from) => ({ from, to: WORKERS })) : [];
-  return [...calls, ...jobs].map((link) => ({ ...link, hue: STUCK_HUE }));
+  const calls = DEPENDENCIES.flatMap((to) => {
+    const tone = findStuckTone(alerts[to]);
+    return tone ? listServers(context.view).map((from) => ({ from, to, hue: STUCK_HUES[tone] })) : [];
+  });
+  const isFlooded = alerts.queue?.kind === 'import' && !alerts.queue.isOver && alerts.database?.kind === 'overloaded';
+  const jobs = isFlooded ? [QUEUE, DATABASE].map((from) => ({ from, to: WORKERS, hue: STUCK_HUES.suspect })) : [];
+  return [...calls, ...jobs];
 }
 
-const TILE_SYMBOL = {
-  kind: 'box',
-  height: 14,
-  style: { fill: 'var(--on-body)', stroke: 'var(--body)', strokeWidth: 2.5 },
-} as const;
-
 const getLegend = ({ view }: Context): LegendEntry[] => [
-  {
-    label: view.parameters.waitsAsync ? 'waiting calls, which hold no thread' : 'thread, and what blocks it',
-    symbol: TILE_SYMBOL,
-    rank: 0,
-  },
+  explainTile(view.parameters.waitsAsync ? 'calls, which hold no thread' : 'blocking thread', TILE_COLOUR, 0),
   { label: 'request', symbol: REQUEST_SYMBOL, rank: 1 },
-  { label: 'job', symbol: JOB_SYMBOL, rank: 1 },
+  { label: 'job', symbol: JOB_SYMBOL, rank: 2 },
 ];
 
 export const stage: SceneDescription<WebApp> = {

@@ -1,5 +1,5 @@
 import { clamp, round1 } from '#common/utils/math.ts';
-import type { Painter } from '#engine/scene/painter.ts';
+import { getStrokeColour, type Painter } from '#engine/scene/painter.ts';
 import { type Box, getCentre, inflate } from '#engine/scene/parts/box.ts';
 import type { LegendEntry, Style } from '#engine/scene/scene.ts';
 
@@ -52,50 +52,60 @@ export type Crowd = { readonly live: number; readonly abandoned: number; readonl
 
 export const countCrowd = ({ live, abandoned, jobs }: Crowd): number => live + abandoned + jobs;
 
-const CROWD_COLOUR = 'var(--people)';
-export const REQUEST_SYMBOL = {
-  kind: 'path',
-  d: 'M-3 0a3 3 0 0 0 6 0a3 3 0 0 0 -6 0m2 -1h2v2h-2z',
-  colour: CROWD_COLOUR,
+export const REQUEST_HUE = 265;
+export const RETRY_HUE = 45;
+const COLOURS = {
+  live: getStrokeColour(REQUEST_HUE),
+  abandoned: 'var(--state-failed)',
+  jobs: 'var(--people)',
 } as const;
-export const JOB_SYMBOL = { kind: 'path', d: 'M-3 -3h6v6h-6zm2 2h2v2h-2z', colour: CROWD_COLOUR } as const;
-const ABANDONED_COLOUR = 'var(--state-failed)';
+
+const DOT = 'M-3 0a3 3 0 0 0 6 0a3 3 0 0 0 -6 0m2 -1h2v2h-2z';
+export const REQUEST_SYMBOL = { kind: 'path', d: DOT, colour: COLOURS.live } as const;
+export const JOB_SYMBOL = { kind: 'path', d: 'M-3 -3h6v6h-6zm2 2h2v2h-2z', colour: COLOURS.jobs } as const;
+export const RETRY: LegendEntry = {
+  label: 'retry',
+  symbol: { kind: 'path', d: DOT, colour: getStrokeColour(RETRY_HUE) },
+  rank: 2.5,
+};
 const ABANDONED: LegendEntry = {
-  label: 'its user gave up',
-  symbol: { kind: 'path', d: 'M-4.5 0a4.5 4.5 0 0 0 9 0a4.5 4.5 0 0 0 -9 0', colour: ABANDONED_COLOUR },
+  label: 'abandoned request',
+  symbol: { kind: 'path', d: 'M-4.5 0a4.5 4.5 0 0 0 9 0a4.5 4.5 0 0 0 -9 0', colour: COLOURS.abandoned },
   rank: 4,
 };
 /** As shares of a cell. */
-const MARK = { dot: 0.38, ring: 0.3, ringStroke: 0.16, squareInset: 0.12 } as const;
+const MARK = { dot: 0.38, ring: 0.3, ringStroke: 0.19, squareInset: 0.12 } as const;
 
 /** Draws one mark in each cell: first the rings, then the squares and the dots. `ink` replaces their colours. */
-export function drawCrowdIn(cells: readonly Box[], crowd: Crowd, ink: string | undefined, painter: Painter): void {
+export function drawCrowdIn(cells: readonly Box[], crowd: Crowd, painter: Painter, ink?: string): void {
   if (cells.length === 0) return;
   const side = cells[0]!.width;
   const cellsPerItem = cells.length / countCrowd(crowd);
   const ringsEnd = Math.round(crowd.abandoned * cellsPerItem);
   const squaresEnd = Math.round((crowd.abandoned + crowd.jobs) * cellsPerItem);
-  const ring = { fill: 'none', stroke: ink ?? ABANDONED_COLOUR, strokeWidth: round1(MARK.ringStroke * side) };
+  const ring = { fill: 'none', stroke: ink ?? COLOURS.abandoned, strokeWidth: round1(MARK.ringStroke * side) };
   const squares = cells.slice(ringsEnd, squaresEnd).map((cell) => inflate(cell, -MARK.squareInset * side));
   drawCircles(cells.slice(0, ringsEnd), MARK.ring * side, ring, painter);
-  drawSquares(squares, ink ?? CROWD_COLOUR, painter);
-  drawCircles(cells.slice(squaresEnd), MARK.dot * side, { fill: ink ?? CROWD_COLOUR }, painter);
+  drawSquares(squares, ink ?? COLOURS.jobs, painter);
+  drawCircles(cells.slice(squaresEnd), MARK.dot * side, { fill: ink ?? COLOURS.live }, painter);
   if (ringsEnd > 0) painter.explain(ABANDONED);
 }
 
 /** In em. */
-const LINE_STEP = 0.82;
+const LINE_STEP = 0.88;
 const MAX_LINE_ROWS = 5;
+/** Below 1, so that a short line can still be seen. */
+const LENGTH_EXPONENT = 0.8;
 
 /**
  * The cells of a line that grows from a box's right side. `fullCount` items fill the box, so a cell may stand for
- * several. The length grows with the square root, so that a short line can still be seen.
+ * several.
  */
 export function lineUp(box: Box, count: number, fullCount: number, painter: Painter): Box[] {
   const step = Math.min(LINE_STEP * painter.fontSize(), box.height);
   const rows = clamp(Math.floor(box.height / step), 1, MAX_LINE_ROWS);
   const capacity = rows * Math.floor(box.width / step);
-  const length = Math.min(count, capacity, Math.ceil(capacity * Math.sqrt(count / Math.max(1, fullCount))));
+  const length = Math.min(count, capacity, Math.ceil(capacity * (count / Math.max(1, fullCount)) ** LENGTH_EXPONENT));
   const top = box.y + (box.height - rows * step) / 2;
   return Array.from({ length }, (_, i) => ({
     x: box.x + box.width - (Math.floor(i / rows) + 1) * step,

@@ -29,30 +29,32 @@ export type CardProps = {
   readonly details?: readonly string[];
 };
 
-/** Where a card has room for its contents, and their colour if it is solid. */
-export type Contents = { readonly box: Box; readonly ink: string | undefined; readonly isBeside: boolean };
+/** Where a card has room for its contents. */
+export type Contents = { readonly box: Box; readonly isBeside: boolean };
 
 /** In layout units. */
 export const CORNER = 10;
+const PANEL_PADDING = 4;
 /** In em. */
 export const LINE_HEIGHT = 1.2;
-const HEADLINE_EM = { culprit: 2.4, strained: 1.3, past: 1.5 } as const;
-const NAME_EM = { wide: 1.2, culprit: 1.4 } as const;
+const HEADLINE_EM = { culprit: 2.4, strained: 1.5, past: 1.5 } as const;
+const NAME_EM = { wide: 1.3, culprit: 1.4 } as const;
 /** The most that a name takes of the height that it shares with a headline. */
 const NAME_SHARE = 0.38;
+const WIDE_NOTE_EM = 1.1;
 const PLATE_TEXT_SHARE = 0.9;
 const MIN_WIDE_WIDTH = 21;
 const MIN_CONTENTS_HEIGHT = 0.7;
 const SIGN = { small: 1.1, tile: 2.4, share: 0.66 } as const;
-const FAULT_SIGN = { width: 3.2, height: 2.6 } as const;
+const FAULT_SIGN = { width: 3.5, height: 2.6 } as const;
 /** Of a wide card. */
-const CONTENTS_SHARE = 0.36;
+const CONTENTS_SHARE = 0.34;
 
 export function drawFrame(box: Box, headline: Headline | undefined, painter: Painter): BodyLook {
   const { unit } = painter;
   const level = headline?.level;
-  // The headline names the fault.
-  painter.hasRoomForTags = false;
+  // The headline names a fault that changes the body.
+  painter.hasRoomForTags = keepsBody(painter.fault);
   return painter.body(box, level === 'culprit' ? 'overloaded' : 'container', {
     corner: CORNER,
     strokeWidth: (level === 'past' ? 3.5 : 1.5) * unit,
@@ -79,9 +81,9 @@ export function writeHeadline(
   const fontPx = painter.fontSize();
   const em = line.height / LINE_HEIGHT / fontPx;
   if (!isFaulty) return void writeLine(texts, line, { em, tone, anchor, isStrong: true }, painter);
-  const padding = 0.4 * fontPx;
+  const padding = 0.25 * fontPx;
   const fitting = fitLine(texts, line.width - 2 * padding, Math.max(1, PLATE_TEXT_SHARE * em), painter);
-  if (fitting === undefined) return;
+  if (fitting === undefined) return void painter.text(getCentre(line), texts.at(-1)!, { tone, anchor: 'middle' });
   painter.box(inflate(line, -painter.unit), { fill: getTextColour(tone) }, 5);
   const style = { em: fitting.em, ink: 'var(--surface)', anchor: 'middle', isStrong: true } as const;
   writeLine([fitting.text], line, style, painter);
@@ -118,20 +120,17 @@ export function drawCard(
   const inside = getInside(box, painter);
   const isWide = box.width >= MIN_WIDE_WIDTH * em;
   const hasFaultSign = !keepsBody(painter.fault);
-  const besideWidth = hasFaultSign
-    ? FAULT_SIGN.width * em * (isWide ? 1.4 : 1)
-    : isWide
-      ? CONTENTS_SHARE * inside.width
-      : 0;
+  const signWidth = hasFaultSign ? FAULT_SIGN.width * em * (isWide ? 1.4 : 1) : 0;
+  const besideWidth = isWide ? signWidth || CONTENTS_SHARE * inside.width : 0;
   const beside = trimBox(inside, inside.width - besideWidth);
-  const left = trimBox(inside, 0, besideWidth + (isWide ? em / 2 : 0));
-  const words = isWide ? drawPartSign(part, left, isWide, look, painter) : left;
+  const words = isWide ? drawPartSign(part, trimBox(inside, 0, besideWidth + em / 2), isWide, look, painter) : inside;
 
   const isCulprit = headline?.level === 'culprit';
   // A culprit's name and headline get all the room, unless it has a note of its own.
   const ownFigures = isCulprit && (isWide || hasFaultSign) ? undefined : isWide ? figures : details;
   const notes = headline?.notes ?? ownFigures;
-  const hasNote = notes !== undefined && words.height >= (headline ? (headline.notes ? 3 : 3.4) : 2) * lineHeight;
+  const hasNote =
+    notes !== undefined && notes.length > 0 && words.height >= (headline ? (headline.notes ? 3 : 3.4) : 2) * lineHeight;
   const noteHeight = hasNote ? lineHeight : 0;
   const maxNameEm = isCulprit ? NAME_EM.culprit : isWide ? NAME_EM.wide : 1;
   const nameHeight = clamp(
@@ -149,15 +148,31 @@ export function drawCard(
   const showsFigure = hasNote && headline?.notes === undefined;
   if (!showsFigure && !isWide && !hasFaultSign)
     writeLine(figures, trimBox(nameBox, nameWidth + em / 3), { anchor: 'end', tone: 'soft' }, painter);
-  const headlineBox = { ...words, y: nameLine.y + nameHeight, height: headlineHeight };
-  if (headline) writeHeadline(headline, headlineBox, look, 'start', painter);
-  const noteLine = { ...words, y: headlineBox.y + headlineHeight, height: noteHeight };
-  if (hasNote) writeLine(notes, noteLine, showsFigure ? { tone: 'soft' } : { isStrong: true }, painter);
+  const headlineLine = { ...words, y: nameLine.y + nameHeight, height: headlineHeight };
+  // In a narrow card, a fault's sign stands beside the headline.
+  if (headline) writeHeadline(headline, trimBox(headlineLine, 0, isWide ? 0 : signWidth), look, 'start', painter);
+  const noteLine = { ...words, y: headlineLine.y + headlineHeight, height: noteHeight };
+  const noteStyle = showsFigure ? ({ tone: 'soft' } as const) : { isStrong: true };
+  if (hasNote) writeLine(notes, noteLine, { ...noteStyle, em: isWide ? WIDE_NOTE_EM : 1 }, painter);
 
   if (hasFaultSign) {
-    painter.signSlot = centredBox(getCentre(beside), beside.width, Math.min(beside.height, FAULT_SIGN.height * em));
+    reserveFaultSign(isWide ? beside : trimBox(headlineLine, words.width - signWidth), painter);
     return undefined;
   }
-  const contents = isWide ? beside : trimTop(words, noteLine.y + noteHeight + em / 6 - words.y);
-  return contents.height >= MIN_CONTENTS_HEIGHT * em ? { box: contents, ink: look.ink, isBeside: isWide } : undefined;
+  const room = isWide ? beside : trimTop(words, noteLine.y + noteHeight + em / 6 - words.y);
+  const contents = isCulprit ? inflate(room, -PANEL_PADDING * painter.unit) : room;
+  if (contents.height < MIN_CONTENTS_HEIGHT * em) return undefined;
+  // The contents keep their colours, so a solid card has a panel for them.
+  if (isCulprit) painter.box(room, { fill: 'var(--surface)' }, CORNER / 2);
+  return { box: contents, isBeside: isWide };
+}
+
+/** The sign of a slow part is a factor, which gets its unit if there's room. */
+function reserveFaultSign(box: Box, painter: Painter): void {
+  const em = painter.fontSize();
+  const unitHeight = painter.fault === 'slow' && box.height >= 2.2 * em ? em : 0;
+  const height = Math.min(box.height - unitHeight, FAULT_SIGN.height * em);
+  const both = centredBox(getCentre(box), box.width, height + unitHeight);
+  painter.signSlot = { ...both, height };
+  if (unitHeight > 0) writeLine(['slower'], trimTop(both, height), { anchor: 'middle', isStrong: true }, painter);
 }

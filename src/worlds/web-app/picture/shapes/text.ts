@@ -12,7 +12,7 @@ export const defineShape = <Props>(draw: Shape<Props>['draw']): Shape<Props> => 
 /** The `px` option for text of this many times the smallest font. */
 export const toPx = (em: number, { unit }: Painter): number => em * MIN_FONT_PX.x * unit;
 
-type LineStyle = {
+export type LineStyle = {
   readonly anchor?: 'start' | 'middle' | 'end';
   readonly tone?: Tone | undefined;
   readonly ink?: string;
@@ -51,7 +51,9 @@ export function writeLine(texts: readonly string[], box: Box, style: LineStyle, 
 
 /** Writes a part's name. An author's own name is shortened instead of left out. Returns its width. */
 export function writeName(names: readonly string[], box: Box, style: LineStyle, painter: Painter): number {
-  if (!painter.hasNames(names[0])) return writeLine(names, box, { ...style, isStrong: true }, painter);
+  const fits = fitLine(names.slice(0, 1), box.width, 1, painter) !== undefined;
+  if (fits || !painter.hasNames(names[0]))
+    return writeLine(fits ? names.slice(0, 1) : names, box, { ...style, isStrong: true }, painter);
   const { anchor = 'start' } = style;
   const at = { x: box.x + ANCHOR_SHARES[anchor] * box.width, y: getCentre(box).y };
   painter.text(at, names, { anchor, isStrong: true, widthPx: box.width });

@@ -4,6 +4,7 @@ import { type Box, getCentre } from '#engine/scene/parts/box.ts';
 import type { LegendEntry } from '#engine/scene/scene.ts';
 import { trimBox } from '#engine/scene/shapes/rowParts.ts';
 import { type Dependency, PAYMENTS } from '../../model/protocol/messages.ts';
+import type { StuckTone } from '../alerts.ts';
 import { drawSquares, fitGrid, type Grid } from './amounts.ts';
 import { drawSigns, getTileInk, TILE_COLOUR } from './signs.ts';
 import { writeLine } from './text.ts';
@@ -11,7 +12,11 @@ import { writeLine } from './text.ts';
 /* A tile is a thread, and wears the sign of the part that it waits for. Too many for tiles are drawn as a bar. */
 
 /** The threads that wait for one part, or that work by themselves if it has no `target`. */
-export type Wait = { readonly target: Dependency | undefined; readonly count: number; readonly isStuck: boolean };
+export type Wait = {
+  readonly target: Dependency | undefined;
+  readonly count: number;
+  readonly stuckTone: StuckTone | undefined;
+};
 
 export type Threads = {
   /** Undefined if a waiting request holds no thread. */
@@ -21,11 +26,24 @@ export type Threads = {
   readonly bulkhead: number;
 };
 
-const STUCK = { fill: 'var(--body-slow)', ink: 'var(--on-body-slow)' } as const;
+const STUCK_COLOURS: { readonly [tone in StuckTone]: string } = {
+  suspect: 'var(--body-slow)',
+  delayed: 'var(--state-delayed-fill)',
+  failed: 'oklch(0.76 0.15 48)',
+};
+const DARK_INK = 'var(--on-body-slow)';
 const FREE_COLOUR = 'var(--body-edge)';
 
-const getColours = ({ target, isStuck }: Wait) =>
-  isStuck ? STUCK : { fill: TILE_COLOUR, ink: target ? getTileInk(target) : STUCK.ink };
+const getColours = ({ target, stuckTone }: Wait) => ({
+  fill: stuckTone ? STUCK_COLOURS[stuckTone] : TILE_COLOUR,
+  ink: target && !stuckTone ? getTileInk(target) : DARK_INK,
+});
+
+export const explainTile = (label: string, fill: string, rank: number): LegendEntry => ({
+  label,
+  symbol: { kind: 'box', height: 15, style: { fill, stroke: 'var(--body)', strokeWidth: 1.5 } },
+  rank,
+});
 
 const MAX_TILES = 24;
 /** In em. */
@@ -52,6 +70,8 @@ export function drawThreads(threads: Threads, box: Box, painter: Painter): void 
     grid !== undefined && grid.side >= TILE_SIDE.min * em
       ? drawTiles(threads, grid, gap, painter)
       : drawBar(threads, count, box, painter);
+  const stuck = threads.waits.find((wait) => wait.stuckTone && wait.count > 0);
+  if (stuck && threads.total !== undefined) painter.explain(explainTile('stuck thread', getColours(stuck).fill, 3));
   if (!hasWall) return;
   const style = { fill: 'none', stroke: 'var(--body-progress)', strokeLinecap: 'round', strokeLinejoin: 'round' };
   painter.group('bulkhead', {}, () => painter.path(wall, { ...style, strokeWidth: round1(0.7 * gap) }));

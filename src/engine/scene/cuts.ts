@@ -120,14 +120,16 @@ function placeMarkOrBend(
 ) {
   let partlyCovered: (Pick<Cut, 'fraction' | 'halfBarPx'> & { readonly edge: Edge }) | undefined;
   const interiors = obstacles.map((box) => inflate(box, -GAP * unit));
-  const enters = ({ points }: Edge, box: Box) => points.some((at) => distanceToBox(at, box) === 0);
+  const countInside = ({ points }: Edge, box: Box) => points.filter((at) => distanceToBox(at, box) === 0).length;
   for (const bend of BENDS) {
     const edge = bend === 0 ? route : bendEdge(route, bend * unit);
-    // A bend must not lead the link through another process or its label.
-    if (bend !== 0 && interiors.some((box) => enters(edge, box) && !enters(route, box))) continue;
+    // A bend must not lead the link any further through a process or its label.
+    if (bend !== 0 && interiors.some((box) => countInside(edge, box) > countInside(route, box))) continue;
     const { hasRoom, isClear, ...place } = placeMark(edge, others, obstacles, marks, unit);
     if (hasRoom && isClear && Math.abs(bend) * unit < route.lengthPx) return { edge, ...place };
-    if (hasRoom) partlyCovered ??= { edge, ...place };
+    const isBentUnder =
+      bend !== 0 && obstacles.some((box) => distanceToBox(pointOnEdge(edge, place.fraction), box) <= unit);
+    if (hasRoom && !isBentUnder) partlyCovered ??= { edge, ...place };
   }
   return partlyCovered ?? { edge: route, ...placeSmallestMark(route, marks, unit) };
 }

@@ -2,7 +2,7 @@ import { clamp } from '#common/utils/math.ts';
 import { place, placeOne } from '#engine/scene/arranging.ts';
 import { sCurve } from '#engine/scene/edges.ts';
 import { MIN_FONT_PX } from '#engine/scene/painter.ts';
-import { type Box, centredBox, divideBox, getCentre, type Point } from '#engine/scene/parts/box.ts';
+import { type Box, centredBox, divideBox, getCentre, type Point, union } from '#engine/scene/parts/box.ts';
 import type { Arrangement, Curve, MessageRoute, Placement } from '#engine/scene/sceneDescription.ts';
 import { dispatcher, NARROW_NAME_HEIGHT } from '#engine/scene/shapes/dispatcher.ts';
 import { splitBox, trimBox, trimTop } from '#engine/scene/shapes/rowParts.ts';
@@ -48,6 +48,7 @@ export const RETRY_ROUTE = 'retry';
 const MIN_WIDE = { width: 600, height: 280 } as const;
 const MIN_COMPACT = { width: 300, height: 160 } as const;
 const MIN_FULL_TEXT_WIDTH = 520;
+const BALANCER_NAME_WIDTH = 58;
 const TRUNK_CORNER = 16;
 /** Between the users and the load balancer below them. */
 const RETRY_GAP = { min: 36, max: 70 } as const;
@@ -79,7 +80,9 @@ const bottomOf = (box: Box): Point => ({ x: getCentre(box).x, y: box.y + box.hei
 
 function placeBalancer(centre: Point, side: number, unit: number): Placement {
   const body = centredBox(centre, side, side);
-  return place(BALANCER, { ...body, height: side + NARROW_NAME_HEIGHT * unit }, 'narrow', body);
+  const height = NARROW_NAME_HEIGHT * unit;
+  const name = centredBox({ ...centre, y: body.y + side + height / 2 }, BALANCER_NAME_WIDTH * unit, height);
+  return { ...place(BALANCER, union(body, name), 'narrow', body), label: { box: name, anchor: 'middle' } };
 }
 
 function placeWideFront({ users: column, balancer: gap }: Columns, unit: number): Front {
@@ -187,6 +190,9 @@ function getTrunkCurves(from: Point, to: Point, x: number, unit: number): Curve[
 /** Where the cut links of a box end, in turn, as shares of its height from the middle. */
 const CUT_PORTS = [-0.38, 0.38, -0.2, 0.2, -0.29, 0.29, -0.1, 0.1];
 
+/** Across their column. Every other cut link takes the spare trunk, which leaves room for more marks. */
+const TRUNK_SHARE = { main: 0.38, spare: 0.74 } as const;
+
 /** Working links meet in the middle of a box. A cut one has ends of its own, so that its mark lies on no other. */
 function getCallRoutes(
   servers: readonly Placement[],
@@ -202,7 +208,8 @@ function getCallRoutes(
     const getShare = (end: 'from' | 'to') => CUT_PORTS[cuts.filter((cut) => cut[end] === link[end]).indexOf(link)] ?? 0;
     const start = rightOf({ ...body, y: body.y + getShare('from') * body.height });
     const end = leftOf({ ...parts[to], y: parts[to].y + getShare('to') * parts[to].height });
-    return { from, to, curves: getTrunkCurves(start, end, column.x + 0.38 * column.width, unit) };
+    const share = cuts.indexOf(link) % 2 === 0 ? TRUNK_SHARE.spare : TRUNK_SHARE.main;
+    return { from, to, curves: getTrunkCurves(start, end, column.x + share * column.width, unit) };
   });
 }
 

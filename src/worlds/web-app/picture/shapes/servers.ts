@@ -58,11 +58,11 @@ function drawPool(props: PoolProps, body: Box, painter: Painter): void {
     rest = centredBox(getCentre(rest), rest.width, rest.height - 2 * line.height - em / 3);
   }
   const hasFaultSign = !keepsBody(painter.fault);
-  // A fault's name matters more than the threads.
+  // A fault's name matters more than the threads and its sign.
   const needsCaption = captionWidth === 0 && (hasFaultSign || threads.total === 0);
-  if (hasFaultSign) {
-    const height = Math.min(rest.height, FAULT_SIGN.height * em);
-    const width = painter.fault === 'slow' ? FAULT_SIGN.width * em : Math.min(height, 0.3 * rest.width);
+  const height = Math.min(rest.height, FAULT_SIGN.height * em);
+  const width = painter.fault === 'slow' ? FAULT_SIGN.width * em : Math.min(height, 0.3 * rest.width);
+  if (hasFaultSign && (!needsCaption || fitLine(captions, rest.width - width, 1, painter))) {
     const slot = painter.fault === 'crashed' && !needsCaption ? rest : trimBox(rest, Math.max(0, rest.width - width));
     painter.signSlot = centredBox(getCentre(slot), slot.width, height);
     rest = trimBox(rest, 0, slot.width);

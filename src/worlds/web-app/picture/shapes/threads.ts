@@ -45,9 +45,11 @@ export const explainTile = (label: string, fill: string, rank: number): LegendEn
   rank,
 });
 
+const FEW_TILES = 8;
 const MAX_TILES = 24;
 /** In em. */
-const TILE_SIDE = { min: 0.55, minWithSign: 0.8, max: 3.2 } as const;
+const TILE_SIDE = { min: 0.5, minWithSign: 0.8, max: 3.2 } as const;
+const GAP = { few: 0.28, many: 0.16, walled: 0.55 } as const;
 const MAX_BAR_HEIGHT = 2.2;
 const SIGN_SHARE = 0.62;
 /** Without threads, this many calls fill the bar. */
@@ -63,7 +65,7 @@ export function drawThreads(threads: Threads, box: Box, painter: Painter): void 
   const busy = sumBy(threads.waits, ({ count }) => count);
   const count = Math.max(threads.total ?? MIN_ASYNC_SCALE, busy);
   const hasWall = threads.bulkhead > 0 && threads.bulkhead < count;
-  const gap = (hasWall ? 0.55 : 0.28) * Math.min(em, box.height / 2);
+  const gap = (hasWall ? GAP.walled : count > FEW_TILES ? GAP.many : GAP.few) * Math.min(em, box.height / 2);
   const hasTiles = threads.total !== undefined && count <= MAX_TILES;
   const grid = hasTiles ? fitGrid(box, count, gap, TILE_SIDE.max * em) : undefined;
   const wall =

@@ -35,7 +35,7 @@ export const usersShape = defineShape<CardProps>(({ headline, figures }, { box }
   const above = { ...rest, height: rest.height - height };
   const sign = centredBox(getCentre(above), above.width, Math.min(above.height, PEOPLE_HEIGHT.max * em));
   if (sign.height < PEOPLE_HEIGHT.min * em) return;
-  if (hasFaultSign) painter.signSlot = sign;
+  if (hasFaultSign) painter.signSlot = inflate(sign, -sign.height / 8);
   else drawPeople(inflate(sign, -em / 8), painter, look.ink === undefined ? {} : { colour: look.ink });
 });
 

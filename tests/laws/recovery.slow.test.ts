@@ -32,6 +32,8 @@ type Exception = {
   readonly remedy: (player: PlaygroundDriver) => void;
 };
 
+const WEB_APP_LIMITS = ['bulkhead', 'shed'];
+
 const EXCEPTIONS: readonly Exception[] = [
   {
     preset: 'sandbox-overload',
@@ -90,6 +92,22 @@ const EXCEPTIONS: readonly Exception[] = [
     applies: (player) => player.readOption('cooperative') === 'on',
     remedy: (player) => player.perform({ do: 'set', parameter: 'sessionTimeoutMs', value: 10_000 }),
   },
+  {
+    preset: 'sandbox-web-app',
+    reason: 'a bulkhead or load shedding rejects a few requests of a healthy site too',
+    provoke: (player) => player.flip('bulkhead'),
+    applies: (player) => WEB_APP_LIMITS.some((id) => player.readOption(id) === 'on'),
+    remedy(player) {
+      for (const id of WEB_APP_LIMITS) player.choose(id, 'off');
+    },
+  },
+  {
+    preset: 'sandbox-web-app',
+    reason: 'retries and abandoned requests keep the database overloaded, and so do the jobs of an import',
+    provoke: (player) => player.press('stall-database').wait(20),
+    applies: (player) => player.metric('retries') > 0 || player.metric('backlog') > 50,
+    remedy: (player) => player.choose('deadlines', 'on').perform({ do: 'set', parameter: 'workerThreads', value: 2 }),
+  },
 ];
 
 const isCounterUpdate = (statement: Statement): boolean =>
@@ -123,7 +141,7 @@ function getDoneJobId({ kind, address, data }: TraceEntry): unknown {
   if (kind === 'operationReturned' && data.status === 'ok') return `${address}:${data.number}`;
   if (kind === 'statementExecuted' && (data.statement as Statement).kind === 'commit')
     return `${data.by}:${Number(data.seq) - 1}`;
-  return kind === 'effectApplied' ? data.itemId : undefined;
+  return kind === 'effectApplied' || kind === 'requestAnswered' ? data.itemId : undefined;
 }
 
 /** Runs on from the moment in view. Undefined if the playground recovers. */

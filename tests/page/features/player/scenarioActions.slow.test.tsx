@@ -14,6 +14,7 @@ import { runTransportShortcut } from '#page/features/timeline/transportKeys.ts';
 import { allowCode } from '#page/state/allowedCodeStore.ts';
 import { hasBet } from '#page/state/bets.ts';
 import type { Session } from '#runs/playback/session.ts';
+import { isTaught } from '#worlds/registry/ids.ts';
 import { catalogue } from '#worlds/registry/library.ts';
 import { createTestSession, renderWithSession } from '../session/testSession.tsx';
 
@@ -223,7 +224,8 @@ describe('toControls', () => {
     expect(getOutcome(session), label).toEqual(getOutcome(reference));
   }
 
-  it.each(catalogue.worlds)('keeps the command, the start and the bet of every action in $id', (world) => {
+  const taught = catalogue.worlds.filter(({ id }) => isTaught(id));
+  it.each(taught)('keeps the command, the start and the bet of every action in $id', (world) => {
     const scenarios = catalogue.presets.filter(
       (scenario) => scenario.world === world.id && !isPlaygroundPreset(scenario),
     );

@@ -70,8 +70,8 @@ function readPictureCounts(text: string): readonly (readonly [label: string, cou
   return [...counts, ['Leaders', text.match(/^[CS]\d\|(?!paused).*(?<![CS]\d )\bleads\b/gm)?.length ?? 0]];
 }
 
-/** Their pictures show logs and no counts. */
-const WITHOUT_COUNTS = ['sandbox-reads', 'sandbox-exactly-once'];
+/** Their pictures show logs or the present state, and no totals. */
+const WITHOUT_COUNTS = ['sandbox-reads', 'sandbox-exactly-once', 'sandbox-web-app'];
 
 type Books = {
   readonly player: PlaygroundDriver;

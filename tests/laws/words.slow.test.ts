@@ -139,7 +139,7 @@ describe('each thing has one name', () => {
   });
 
   test('a world has the same name everywhere', () => {
-    const names = ['Work queues', 'Load balancing', 'Leader election', 'Raft', 'Streams', 'Shared state'];
+    const names = ['Work queues', 'Load balancing', 'Leader election', 'Raft', 'Streams', 'Shared state', 'Web app'];
     expect(worlds.map(({ title }) => title).toSorted()).toEqual(names.toSorted());
     for (const { id, title } of worlds) expect(getForWorld(PLAYGROUNDS, id).name).toBe(title);
   });

@@ -161,7 +161,7 @@ const workers: NotesOf<WebApp, 'workers'> = {
     const count = (step: string) => tasks.filter((task) => task?.step === step).length;
     const [resizing, saving] = [count('resizing'), count('saving')];
     return [
-      parameters.workerThreads === 0 && 'It’s paused, so it takes no new jobs.',
+      parameters.workerThreads === 0 && 'It’s stopped, so it takes no new jobs.',
       saving > 0 && `${formatCounted(saving, 'job is', 'jobs are')} waiting for the database.`,
       resizing > 0 && `It’s resizing ${formatCounted(resizing, 'photo')}.`,
       parameters.workerThreads > 0 && resizing + saving === 0 && 'It’s waiting for a job.',

@@ -147,7 +147,7 @@ export const webAppParameters = [
       'Worker threads',
       `The most jobs at a time. The workers use only ${USUAL_WORKER_THREADS} unless over ${LONG_BACKLOG} jobs wait.`,
       12,
-      { max: 24, words: { 0: 'paused' }, hearers: ['workers'] },
+      { max: 24, words: { 0: 'stopped' }, hearers: ['workers'] },
     ),
     paymentMs: ms('Payment time', 'The mean time that payments takes to answer.', 400, { min: 1, role: 'hardware' }),
     linkMs: ms('Network delay', 'How long a message takes from one part to the next.', 120, {

@@ -71,7 +71,7 @@ export const webAppActions: readonly StageAction<WebApp>[] = [
     kind: 'press',
     label: `Import ${IMPORT_SIZE} jobs`,
     icon: 'add',
-    sentence: `Adds ${IMPORT_SIZE} jobs to the job queue. Each one needs the database.`,
+    sentence: `Adds ${IMPORT_SIZE} jobs to the job queue. They all need the database.`,
     getDisabledReason: () => 'The job queue isn’t running.',
     command: (view) => (isUp(view, QUEUE) ? { do: 'import', count: IMPORT_SIZE } : undefined),
   },

@@ -136,7 +136,7 @@ function placeCompactFront({ users: column, trunk }: Columns, unit: number): Fro
 function placeParts(column: Box, isWide: boolean, unit: number) {
   const gap = clamp(0.02 * column.height, 3 * unit, 12 * unit);
   const link = clamp(0.04 * column.height, 8 * unit, 26 * unit);
-  const workersHeight = clamp(0.085 * column.height, 18 * unit, 44 * unit);
+  const workersHeight = clamp(0.1 * column.height, 18 * unit, 44 * unit);
   const between = workersHeight + 2 * link - 2 * gap;
   const rowsHeight = column.height - between - 4 * gap;
   const weights = isWide ? [0.23, 0.23, 0.31, 0.23] : [0.22, 0.23, 0.33, 0.22];

@@ -102,7 +102,7 @@ export function describeNode(address: Address, context: Context): NodeDescriptio
     }
     case WORKERS: {
       const { threads } = getWorkersProps(context);
-      return { name: 'Worker pool', state: threads.total === 0 ? 'paused' : describeThreads(threads), holds: '' };
+      return { name: 'Worker pool', state: threads.total === 0 ? 'stopped' : describeThreads(threads), holds: '' };
     }
     default:
       return describeServer(address, context);

@@ -157,7 +157,7 @@ export function getWorkersProps(context: Context): PoolProps {
     { target: undefined, count: countTasks('resizing'), stuckTone: undefined },
   ] as const;
   const total = Math.max(view.parameters.workerThreads, waits[0].count + waits[1].count);
-  const caption = { captions: [total === 0 ? 'paused' : formatCounted(total, 'thread')], tone: undefined };
+  const caption = { captions: [total === 0 ? 'stopped' : formatCounted(total, 'thread')], tone: undefined };
   return {
     names: ['worker pool', 'workers'],
     threads: { total, waits, bulkhead: 0 },

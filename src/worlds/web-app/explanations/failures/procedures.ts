@@ -57,6 +57,6 @@ export const procedures = {
   'limit-workers': {
     name: 'Limit the background workers',
     phrase: 'Run fewer background jobs at a time',
-    price: 'Jobs wait longer, and pile up while the workers are paused.',
+    price: 'Jobs wait longer, and pile up while the workers are stopped.',
   },
 } satisfies FixTexts;

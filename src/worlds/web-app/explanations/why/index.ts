@@ -114,7 +114,7 @@ function explainBacklog(run: Run): Sentences {
   const isImportLeft = imported && run.all('jobDone', ({ id }) => id > imported.id).length < imported.data.count;
   const limit =
     workerThreads === 0
-      ? 'The workers are paused.'
+      ? 'The workers are stopped.'
       : `The workers take at most ${formatCounted(workerThreads, 'job')} at a time, and each job needs the database.`;
   return [
     isImportLeft

@@ -104,7 +104,7 @@ const importQuietly: Dare<WebApp> = {
   stages: [
     {
       say: 'Have 150 unfinished jobs',
-      hint: 'Import the jobs. Each one needs the database that the site uses too.',
+      hint: 'Import the jobs. They all need the database that the site uses too.',
       when: [level('Add jobs until 150 are unfinished.', metric('backlog'), { min: 150 })],
     },
     {

@@ -1,4 +1,5 @@
 import type { Page } from 'playwright';
+import { WORLD_IDS } from '#worlds/registry/ids.ts';
 import {
   button,
   CRASHED_LABEL,
@@ -10,6 +11,7 @@ import {
   menuItem,
   node,
   PHONE,
+  PROJECTOR,
   readDetails,
   scrubTo,
   test,
@@ -163,3 +165,19 @@ test.for([
     expect(await getPositionMicros(page)).toBe(1_100_000);
   },
 );
+
+test('every world has a whole tab of its own at 1280 px', async ({ open }) => {
+  const { page } = await open('#/play?s=sandbox-web-app&t=6000', PROJECTOR);
+  await waitForPlayer(page);
+  await page.evaluate(() => document.fonts.ready);
+  const tabs = page.getByRole('navigation', { name: 'Playgrounds' }).getByRole('link');
+  const views = (await page.getByText('Picture', { exact: true }).first().boundingBox())!;
+  const boxes = await tabs.evaluateAll((links) =>
+    links.map((link) => ({
+      ...link.getBoundingClientRect().toJSON(),
+      isCut: link.scrollWidth > link.clientWidth,
+    })),
+  );
+  expect(boxes).toHaveLength(WORLD_IDS.length);
+  expect(boxes.filter(({ isCut, top, right }) => isCut || top !== boxes[0]!.top || right > views.x)).toEqual([]);
+});

@@ -2,7 +2,7 @@ import { clamp, round1 } from '#common/utils/math.ts';
 import { keepsBody } from '#engine/scene/bodies.ts';
 import { ABBREVIATION_RANK } from '#engine/scene/legend.ts';
 import { OPAQUE } from '#engine/scene/masks.ts';
-import type { Painter } from '#engine/scene/painter.ts';
+import { MIN_HANDLE_PX, type Painter } from '#engine/scene/painter.ts';
 import { type Box, centredBox, getCentre, inflate, union } from '#engine/scene/parts/box.ts';
 import type { Tone } from '#engine/scene/scene.ts';
 import type { Shape } from '#engine/scene/sceneDescription.ts';
@@ -29,7 +29,7 @@ export type PoolProps = {
 const MIN_HEIGHT = { stacked: 2.7, captioned: 5.2 } as const;
 const FAULT_SIGN = { width: 2.6, height: 2.4 } as const;
 /** The most that the name takes of a pool that is one line high. */
-const NAME_SHARE = 0.5;
+const NAME_SHARE = 0.55;
 /** A pool that is this many times wider than high has one line. */
 const STRIP_RATIO = 4;
 const ABBREVIATION = { label: 'A: app server', rank: ABBREVIATION_RANK };
@@ -77,7 +77,11 @@ function writePoolName({ names, abbreviation }: PoolProps, box: Box, style: Line
   return writeName([...names, abbreviation], box, style, painter);
 }
 
-export const workersShape = defineShape<PoolProps>((props, { body }, painter) => drawPool(props, body, painter));
+export const workersShape = defineShape<PoolProps>((props, { body }, painter) => {
+  drawPool(props, body, painter);
+  // On a phone, the strip is lower than a finger, and has data on both sides.
+  painter.handle(centredBox(getCentre(body), body.width, Math.max(body.height, MIN_HANDLE_PX)));
+});
 
 export type ServerProps = PoolProps & { readonly queue: Crowd; readonly isOutOfRotation: boolean };
 

@@ -120,18 +120,21 @@ function placeMarkOrBend(
 ) {
   let partlyCovered: (Pick<Cut, 'fraction' | 'halfBarPx'> & { readonly edge: Edge }) | undefined;
   const interiors = obstacles.map((box) => inflate(box, -GAP * unit));
-  const countInside = ({ points }: Edge, box: Box) => points.filter((at) => distanceToBox(at, box) === 0).length;
+  const enters = ({ points }: Edge, box: Box) => points.some((at) => distanceToBox(at, box) === 0);
   for (const bend of BENDS) {
     const edge = bend === 0 ? route : bendEdge(route, bend * unit);
-    // A bend must not lead the link any further through a process or its label.
-    if (bend !== 0 && interiors.some((box) => countInside(edge, box) > countInside(route, box))) continue;
+    // A bend must not lead the link through another process or its label.
+    if (bend !== 0 && interiors.some((box) => enters(edge, box) && !enters(route, box))) continue;
     const { hasRoom, isClear, ...place } = placeMark(edge, others, obstacles, marks, unit);
     if (hasRoom && isClear && Math.abs(bend) * unit < route.lengthPx) return { edge, ...place };
-    const isBentUnder =
-      bend !== 0 && obstacles.some((box) => distanceToBox(pointOnEdge(edge, place.fraction), box) <= unit);
-    if (hasRoom && !isBentUnder) partlyCovered ??= { edge, ...place };
+    if (hasRoom) partlyCovered ??= { edge, ...place };
   }
-  return partlyCovered ?? { edge: route, ...placeSmallestMark(route, marks, unit) };
+  const isHidden = ({ edge, fraction }: { readonly edge: Edge; readonly fraction: number }) =>
+    obstacles.some((box) => distanceToBox(pointOnEdge(edge, fraction), box) <= unit);
+  if (partlyCovered !== undefined && (partlyCovered.edge === route || !isHidden(partlyCovered))) return partlyCovered;
+  // A bend is no use if it puts the mark under a shape.
+  const smallest = { edge: route, ...placeSmallestMark(route, marks, unit) };
+  return partlyCovered !== undefined && isHidden(smallest) ? partlyCovered : smallest;
 }
 
 /** As near the edge's middle as the other marks allow. */

@@ -158,7 +158,11 @@ function placeServers(servers: readonly Address[], { lanes, trunk }: Columns, to
     'y',
     (0.1 * height) / servers.length,
   );
-  return boxes.map((box, i) => place(servers[i]!, box, 'fitted', trimBox(box, lanes.width)));
+  return boxes.map((box, i) => {
+    // The count of its queue stands above the link, and the lane's other half is free for the mark of a cut.
+    const label = { box: { ...box, width: lanes.width, height: box.height / 2 }, anchor: 'end' } as const;
+    return { ...place(servers[i]!, box, 'fitted', trimBox(box, lanes.width)), label };
+  });
 }
 
 /** Rightwards to a trunk that all links of a tier share, along it, and rightwards again. */

@@ -45,7 +45,7 @@ export const webAppActions: readonly StageAction<WebApp>[] = [
     label: 'Hang payments',
     icon: 'pause',
     sentence: `The payment provider takes ${HANG_FACTOR} times as long to answer, until you press this again.`,
-    getCurrentLabel: (view) => (isPaymentsHanging(view) ? 'Repair payments' : 'Hang payments'),
+    getCurrentLabel: (view) => (isPaymentsHanging(view) ? 'Fix payments' : 'Hang payments'),
     command: (view) => ({ do: 'slow', target: PAYMENTS, factor: isPaymentsHanging(view) ? 1 : HANG_FACTOR }),
   },
   {

@@ -38,14 +38,13 @@ export function Sparkline(meter: Meter) {
   );
 }
 
-/** Names the lines of a chart of rates, each in its colour. */
+/** Names the lines of a chart of rates, each in its colour. Like the chart, it's no part of the button's name. */
 export function RateKey({ rates }: { readonly rates: NonNullable<Outcome['rates']> }) {
   return (
-    <i data-rate-key="">
+    <i data-rate-key="" data-label="per s">
       {rates.map(({ label, tone }) => (
-        <i key={tone} data-tone={tone}>{` ${label}`}</i>
+        <i key={tone} data-tone={tone} data-label={label} />
       ))}
-      {' per s'}
     </i>
   );
 }

@@ -5,6 +5,7 @@ import { unlimitedJobsFrom } from '#engine/simulation/scenarios/preset.ts';
 import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import { getInvariantResults, getMetricValues, startRun } from '#runs/analysis/run.ts';
 import { getHarmRules } from '#worlds/registry/harms.ts';
+import { TAUGHT_WORLD_IDS } from '#worlds/registry/ids.ts';
 import { catalogue } from '#worlds/registry/library.ts';
 import { worldLoaders } from '#worlds/registry/loaders.ts';
 import { getWorld } from '#worlds/registry/worlds.ts';
@@ -105,7 +106,7 @@ const fixIds = new Set(verdicts.flatMap((byPreset) => Object.values(byPreset).fl
 const fixes = catalogue.presets.filter(({ preset }) => fixIds.has(preset!));
 
 it('covers every world, and lists exceptions only for fixes', () => {
-  expect(new Set(fixes.map(({ world }) => world))).toEqual(new Set(catalogue.presets.map(({ world }) => world)));
+  expect(new Set(fixes.map(({ world }) => world))).toEqual(new Set(TAUGHT_WORLD_IDS));
   expect(Object.keys(EXCEPTIONS).filter((id) => !fixIds.has(id))).toEqual([]);
 });
 

@@ -117,16 +117,30 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   'jobs-shared': [
     ...[
       'arrivalParameters',
+      'arrivals',
+      'doneJobs',
       'eachJobTakesEffectOnce',
       'fixedProducer',
+      'onResult',
+      'plannedStop',
+      'poison',
+      'producer',
       'producer.actions',
       'producer.machine',
       'recordedJobs',
       'resultStore.actions',
       'resultStore.machine',
+      'services',
     ].map((name) => `worlds/common/model/${name}.ts`),
     ...toShapePaths('direction', 'heading', 'laneWorker', 'nameHandle', 'pile', 'shelf', 'tally'),
     'worlds/common/picture/album.ts',
+    'worlds/common/picture/jobLegend.ts',
+    'engine/simulation/kernel/sortedMap.ts',
+  ],
+  // Load balancing and the web app share these, and neither should load the other.
+  'balancer-shared': [
+    ...['backoffParameters', 'breaker', 'retries', 'timers'].map((name) => `worlds/common/model/${name}.ts`),
+    ...toShapePaths('dispatcher'),
   ],
   ...Object.fromEntries(WORLD_IDS.map((id) => [id, [toWorldPath(id, 'play.ts')]])),
   // Tours and stories share these, and neither should load the other.
@@ -176,6 +190,7 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ),
     'worlds/common/exercises/exercise.ts',
     'worlds/common/exercises/unfinishedJobs.ts',
+    'worlds/common/explanations/noDuplicates.ts',
     'engine/curriculum/verdict.ts',
     'engine/scene/result/factText.ts',
     'engine/scene/result/periods.ts',

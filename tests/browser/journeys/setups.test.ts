@@ -35,15 +35,18 @@ const findOverflows = (page: Page) =>
     const found = scrollWidth > innerWidth || scrollHeight > innerHeight ? ['the page'] : [];
     for (const region of document.querySelectorAll('[data-panel], [aria-label="How it is doing"]')) {
       const bounds = region.getBoundingClientRect();
+      // A list that is long enough for headings may scroll.
+      const longList = region.querySelector('h3 + [data-fix]')?.parentElement;
       for (const element of region.querySelectorAll('div, fieldset, section, button, label, p')) {
         if (element.clientWidth <= 1 || !element.checkVisibility()) continue;
         const { top, bottom, right } = element.getBoundingClientRect();
+        const mayScroll = longList && (longList.contains(element) || element.contains(longList));
+        const hidden =
+          getComputedStyle(element).overflowY === 'visible' ? 0 : element.scrollHeight - element.clientHeight;
         const excess = Math.max(
-          bounds.top - top,
-          bottom - bounds.bottom,
           right - bounds.right,
           element.scrollWidth - element.clientWidth,
-          getComputedStyle(element).overflowY === 'visible' ? 0 : element.scrollHeight - element.clientHeight,
+          ...(mayScroll ? [] : [bounds.top - top, bottom - bounds.bottom, hidden]),
         );
         if (excess > 1) found.push(`${element.textContent.slice(0, 50)}: ${Math.round(excess)} px`);
       }
@@ -227,6 +230,16 @@ describe.each([
   test('each set-up fits: paused, with each hint, and playing with a counterfactual', async ({ open }) => {
     const { page } = await open('#/limits', device);
     for (const preset of presets) await expectToFit(page, preset);
+  });
+
+  test('each of the web app’s fixes can be scrolled into view', async ({ open }) => {
+    const { page } = await open(`#/play?s=sandbox-web-app&theme=${theme}`, device);
+    if (tabs.length > 0) await openControls(page, 'Fix it');
+    for (const { id } of getPlayground('sandbox-web-app').fixes) {
+      const row = page.locator(`[data-fix="${id}"]`);
+      await row.scrollIntoViewIfNeeded();
+      expect(await getVisibleShare(row), id).toBeGreaterThan(0.95);
+    }
   });
 
   test('each setup’s summary fits at full size', async ({ open }) => {

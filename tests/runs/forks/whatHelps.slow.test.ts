@@ -26,10 +26,10 @@ it('gives each offer’s gain and cost, and offers to undo the fault', () => {
   expect(titles).toContain('Set “Failure rate” to 0%');
 });
 
-it('offers both backoff and the outage’s end while an outage causes dead letters', () => {
-  const { offers, titles } = askWhatHelps(openLink('#/play?s=sandbox-retries&t=10000&e=6').press('outage').wait(8));
-  expect(titles).toContain('Set “Retries” to “Backoff”');
-  expect(offers.at(-1)!.moves).toMatchObject([{ kind: 'repair', fault: expect.any(String) }]);
+it('offers the outage’s end, and backoff from the start, while an outage causes dead letters', () => {
+  const player = openLink('#/play?s=sandbox-retries&t=10000&e=6').press('outage').wait(8);
+  expect(askStory(player).cures[0]!.trial!.script).toContainEqual(expect.objectContaining({ value: 'exponential' }));
+  expect(askWhatHelps(player).offers.at(-1)!.moves).toMatchObject([{ kind: 'repair', fault: expect.any(String) }]);
 });
 
 it.each([

@@ -19,7 +19,11 @@ it.each(MOMENTS)('a kill right after the choice of the outbox at %d s harms only
 
 it('offers the outbox first after a dual write', () => {
   const player = openPlayground('sandbox-outbox').pressAndWait('kill-web-app').wait(1);
-  expect(askStory(player).cures[0]!.trial!.script[0]).toMatchObject({ parameter: 'publishing', value: 'outbox' });
+  // The web app is still down, so the story is about that unless the meter is asked.
+  expect(askStory(player, 'forgotten').cures[0]!.trial!.script[0]).toMatchObject({
+    parameter: 'publishing',
+    value: 'outbox',
+  });
 });
 
 it('names a stopped relay, and does not charge its duplicate to the restart', () => {

@@ -38,7 +38,7 @@ const containPayments: Dare<WebApp> = {
   stages: [
     {
       say: 'Make 5 views fail through payments alone',
-      hint: 'Browsing never calls payments, but it needs the same threads. Press “Hang payments”, and watch them fill up.',
+      hint: 'Press “Hang payments”. Browsing needs the same threads, so watch them fill up.',
       countsWhile: 'only payments is broken',
       when: [
         paymentsIsOut,
@@ -57,7 +57,7 @@ const containPayments: Dare<WebApp> = {
     },
   ],
   getLesson: () =>
-    'Browsing failed although it never calls payments, because both need the same threads. It works again now that purchases can’t keep those.',
+    'Browsing needs the same threads as purchases. It works again now that purchases can’t keep them all.',
 };
 
 const reviveTheSite: Dare<WebApp> = {
@@ -80,7 +80,7 @@ const reviveTheSite: Dare<WebApp> = {
     },
     {
       say: 'Browse for 10 s, without more capacity',
-      hint: 'The database works for users who have left. Switch on “Deadlines” or “Load shedding” to drop those requests.',
+      hint: 'Drop the requests whose users have left, with “Deadlines” or “Load shedding”.',
       when: [
         flag(
           'Go back to the usual servers and database.',
@@ -93,7 +93,7 @@ const reviveTheSite: Dare<WebApp> = {
     },
   ],
   getLesson: () =>
-    'The site stayed down with every part healthy, because it worked on requests that nobody waited for. It came back without more capacity. That’s a metastable failure.',
+    'Every part was healthy, but busy with requests that nobody waited for. That’s a metastable failure.',
 };
 
 const importQuietly: Dare<WebApp> = {

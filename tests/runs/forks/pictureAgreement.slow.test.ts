@@ -40,7 +40,9 @@ it('doesn’t call a draining backlog growing', () => {
 
 it('offers the restart first while no app is running', () => {
   const { offers } = askWhatHelps(openLink('#/play?s=sandbox-database&r=7&do=crash:app-1@10000.001&t=19099.47&e=7'));
-  expect(offers.map(({ moves }) => moves[0]!.kind)).toEqual(['repair', 'fix']);
+  expect(offers[0]!.moves).toMatchObject([{ kind: 'repair' }]);
+  // A fix finishes no job without an app.
+  for (const { moves } of offers.slice(1)) expect(moves.map(({ kind }) => kind)).toContain('capacity');
 });
 
 it.each([

@@ -140,7 +140,7 @@ export const weakensSafeguard = ({ setting, replaced }: Move): boolean =>
 
 /**
  * Fixes come first, and each control's best option before its others. Undoing the fault keeps the last place, or takes the
- * first if nothing else ends the asked state or limits the harm that it keeps doing.
+ * first if no other single change ends the asked state or limits the harm that it keeps doing.
  */
 export function selectOffers(
   helpful: readonly Offer[],
@@ -161,8 +161,9 @@ export function selectOffers(
   const best = ranked.filter((offer) => ranked.find((other) => getControl(other) === getControl(offer)) === offer);
   const others = [...new Set([...best, ...ranked])].slice(0, MAX_OFFERS - undos.length);
   const isHarmAhead = asked !== undefined && listTroubles([asked], untouched).length > 0;
+  const singles = others.filter(({ moves }) => moves.length === 1);
   const isOnlyCure =
-    undo?.endsState && !others.some((offer) => offer.endsState || (isHarmAhead && isAimedAt(offer, asked)));
+    undo?.endsState && !singles.some((offer) => offer.endsState || (isHarmAhead && isAimedAt(offer, asked)));
   return isOnlyCure ? [...undos, ...others] : [...others, ...undos];
 }
 

@@ -31,7 +31,7 @@ export function getHealth(moment: Moment, route: Route): RouteHealth {
   return share >= MIN_WORKING_SHARE ? 'works' : share > MAX_DOWN_SHARE ? 'shaky' : 'down';
 }
 
-export const listFailingRoutes = (moment: Moment): readonly Route[] =>
+const listFailingRoutes = (moment: Moment): readonly Route[] =>
   ROUTES.filter((route) => getHealth(moment, route) !== 'works');
 
 const listServerData = (view: View) => getProcesses(view, 'server').flatMap(({ data }) => data ?? []);

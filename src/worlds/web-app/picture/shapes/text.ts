@@ -10,7 +10,7 @@ export const defineShape = <Props>(draw: Shape<Props>['draw']): Shape<Props> => 
 });
 
 /** The `px` option for text of this many times the smallest font. */
-export const toPx = (em: number, { unit }: Painter): number => em * MIN_FONT_PX.x * unit;
+const toPx = (em: number, { unit }: Painter): number => em * MIN_FONT_PX.x * unit;
 
 export type LineStyle = {
   readonly anchor?: 'start' | 'middle' | 'end';

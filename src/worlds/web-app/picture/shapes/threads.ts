@@ -12,7 +12,7 @@ import { writeLine } from './text.ts';
 /* A tile is a thread, and wears the sign of the part that it waits for. Too many for tiles are drawn as a bar. */
 
 /** The threads that wait for one part, or that work by themselves if it has no `target`. */
-export type Wait = {
+type Wait = {
   readonly target: Dependency | undefined;
   readonly count: number;
   readonly stuckTone: StuckTone | undefined;

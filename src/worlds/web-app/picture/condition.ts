@@ -2,14 +2,7 @@ import { sumBy } from '#common/utils/math.ts';
 import { getProcess, getProcesses } from '#engine/simulation/kernel/processLookup.ts';
 import type { PlaygroundMoment } from '../../common/picture/playgroundMoment.ts';
 import { getRecentShare, type WebAppTotals, webAppMetric } from '../model/metrics.ts';
-import {
-  DATABASE,
-  DEPENDENCIES,
-  type Dependency,
-  isAbandoned,
-  ROUTES,
-  type Route,
-} from '../model/protocol/messages.ts';
+import { DATABASE, DEPENDENCIES, type Dependency, isAbandoned, type Route } from '../model/protocol/messages.ts';
 import { countCalls } from '../model/protocol/server.ts';
 import type { View, WebApp } from '../model/types.ts';
 
@@ -30,9 +23,6 @@ export function getHealth(moment: Moment, route: Route): RouteHealth {
   const share = getRecentShare(getTotals(moment), route);
   return share >= MIN_WORKING_SHARE ? 'works' : share > MAX_DOWN_SHARE ? 'shaky' : 'down';
 }
-
-const listFailingRoutes = (moment: Moment): readonly Route[] =>
-  ROUTES.filter((route) => getHealth(moment, route) !== 'works');
 
 const listServerData = (view: View) => getProcesses(view, 'server').flatMap(({ data }) => data ?? []);
 

@@ -2,6 +2,7 @@ import { clamp, round1 } from '#common/utils/math.ts';
 import { getStrokeColour, type Painter } from '#engine/scene/painter.ts';
 import { type Box, getCentre, inflate } from '#engine/scene/parts/box.ts';
 import type { LegendEntry, Style } from '#engine/scene/scene.ts';
+import { power } from '#engine/simulation/kernel/mathematics.ts';
 
 /* Many equal things are one path, so the number of marks doesn't grow with an outage. */
 
@@ -105,7 +106,11 @@ export function lineUp(box: Box, count: number, fullCount: number, painter: Pain
   const step = Math.min(LINE_STEP * painter.fontSize(), box.height);
   const rows = clamp(Math.floor(box.height / step), 1, MAX_LINE_ROWS);
   const capacity = rows * Math.floor(box.width / step);
-  const length = Math.min(count, capacity, Math.ceil(capacity * (count / Math.max(1, fullCount)) ** LENGTH_EXPONENT));
+  const length = Math.min(
+    count,
+    capacity,
+    Math.ceil(capacity * power(count / Math.max(1, fullCount), LENGTH_EXPONENT)),
+  );
   const top = box.y + (box.height - rows * step) / 2;
   return Array.from({ length }, (_, i) => ({
     x: box.x + box.width - (Math.floor(i / rows) + 1) * step,

@@ -49,10 +49,10 @@ test('adding preview tags to index.html is idempotent', () => {
 });
 
 test.each([
-  ['sandbox-', 14],
+  ['sandbox-', 15],
   ['tour-', 6],
   ['workshop-', 6],
-  ['world-', 6],
+  ['world-', 7],
 ])('each %s page has its own title, tells no outcome, and forwards to where it links', (prefix, count) => {
   const previews = [...previewFactories].filter(([id]) => id.startsWith(prefix)).map(([, create]) => create());
   expect(new Set(previews.map(({ title }) => title)).size).toBe(count);

@@ -1,6 +1,7 @@
 import { HOUR_MS } from '#engine/simulation/scenarios/commands.ts';
 import {
   count,
+  factor,
   group,
   ms,
   off,
@@ -135,11 +136,11 @@ export const webAppParameters = [
       min: 1,
       role: 'hardware',
     }),
-    contention: probability(
+    contention: factor(
       'Contention',
-      'Each open query beyond two for each core makes new queries slower by this share.',
+      'Each open query beyond two for each core adds this multiple of the query time to new queries.',
       0.04,
-      { role: 'hardware' },
+      { role: 'hardware', min: 0, max: 1, step: 0.01 },
     ),
   }),
   ...group('Other parts', {

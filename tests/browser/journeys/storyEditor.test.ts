@@ -323,7 +323,7 @@ test('“Tell your incident” leads through a playground to a story about the a
   const getHeadline = () => field(page, 'Headline').inputValue();
   await expect.poll(getHeadline).toMatch(/lost/);
   await field(page, 'Why').fill(why);
-  await page.getByRole('radio', { name: 'Timed out' }).check();
+  await page.getByRole('radio', { name: 'Timeouts' }).check();
   await expect.poll(getHeadline).toMatch(/timeout|timed out|gave up/);
   const help = await field(page, 'What helps').inputValue();
   await field(page, 'What helps').fill('');

@@ -134,7 +134,6 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ].map((name) => `worlds/common/model/${name}.ts`),
     ...toShapePaths('direction', 'heading', 'laneWorker', 'nameHandle', 'pile', 'shelf', 'tally'),
     'worlds/common/picture/album.ts',
-    'worlds/common/picture/jobLegend.ts',
     'engine/simulation/kernel/sortedMap.ts',
   ],
   // Load balancing and the web app share these, and neither should load the other.

@@ -50,6 +50,7 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'page/features/session/layout/useFontScale.ts',
     'page/state/catalogues.ts',
     'node_modules/zustand/esm/react/shallow.mjs',
+    'engine/simulation/log-evidence/errorGroup.ts',
     'engine/simulation/log-evidence/finding.ts',
     'runs/playback/session.ts',
     'runs/playback/frameLoop.ts',

@@ -96,7 +96,7 @@ export const unevenWorkers: Setup<Distribution, DistributionMetricId> = {
           id: 'least',
           label: 'Least outstanding requests',
           subject: 'Routing by least outstanding requests',
-          purpose: 'Least outstanding requests avoids a slow one. It can’t avoid a worker that fails fast.',
+          purpose: 'Least outstanding requests avoids a slow worker. It can’t avoid one that fails fast.',
           values: { dispatchPolicy: 'leastBusy' },
           improves: ['gaveUp', 'oldestWaitMs'],
           worsens: ['failures'],

@@ -74,8 +74,8 @@ export const fixesCommand: CliCommand = async (context) => {
   }
   const answers = sides.value.map(({ scenario }) => {
     const run = summarizeRun(scenario, world);
-    const lead = invariantId ? undefined : diagnosePlayground(loaded.value, scenario, msToMicros(scenario.untilMs));
-    return findAnswer(run, { invariantId, lead, hasDeadlines: showsAll });
+    const story = invariantId ? undefined : diagnosePlayground(loaded.value, scenario, msToMicros(scenario.untilMs));
+    return { ...findAnswer(run, { invariantId, lead: story?.lead, hasDeadlines: showsAll }), story };
   });
   const status = answers[0]!.violations.length > 0 ? 0 : 1;
   if (args.flags.has('--json')) {
@@ -95,6 +95,7 @@ export const fixesCommand: CliCommand = async (context) => {
     const lines = [
       ...(side.label === undefined ? [] : notes),
       ...getAnswerLines(stdout, answer, side.scenario, showsAll, options[index]!),
+      ...(answer.story?.getTableLines() ?? []),
       ...getRecipeLines(
         answer.failures.flatMap((diagnosis) => getListedFixes(diagnosis, showsAll)),
         output.value.stack,

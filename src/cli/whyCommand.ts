@@ -57,7 +57,8 @@ export const whyCommand: CliCommand = async (context) => {
   const atMicros = msToMicros(at.value);
   const subjects = getCandidateSubjects(aboutOption, atOption !== undefined, world);
   const answers = sides.value.map((side) => {
-    const lead = aboutOption === undefined ? diagnosePlayground(loaded.value, side.scenario, atMicros) : undefined;
+    const lead =
+      aboutOption === undefined ? diagnosePlayground(loaded.value, side.scenario, atMicros)?.lead : undefined;
     if (lead === undefined) return findAnswer(subjects, atMicros, side.scenario, world);
     const traced = lead.harm && findAnswer([{ kind: 'run', harmId: lead.harm.id }], atMicros, side.scenario, world);
     return { kind: 'trouble' as const, question: 'What went wrong?', steps: [], ...traced, failures: lead.failures };

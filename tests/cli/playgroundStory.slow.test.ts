@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { microsToMs } from '#engine/simulation/kernel/time.ts';
 import { writeLink } from '#engine/simulation/scenarios/link.ts';
-import { draftStory } from '#runs/stories/draftStory.ts';
 import { toStoryRequest } from '#runs/stories/storyRequest.ts';
 import { catalogue } from '#worlds/registry/library.ts';
 import { askStory, openLink } from '../runs/forks/support.ts';
 import { requestLink } from '../runs/stories/support.ts';
 import { getPlayground, openPlayground, SETUP_IDS } from '../support/playground/driver.ts';
 import { runCli } from '../support/runCli.ts';
+import { draftWithTable } from '../support/storyTable.ts';
 
 const readFailure = async (command: string, link: string, endMs: number) =>
   JSON.parse((await runCli([command, link, '--until-ms', String(Math.floor(endMs)), '--json'])).stdout).failures[0];
@@ -25,8 +25,8 @@ it.each(BUTTONS)('in %s, the story, Why?, `why` and `fixes` agree about %s', asy
   const request = toStoryRequest(player.wait(2).pressAndWait(buttonId).state.scenario);
   const endMs = microsToMs(request.endMicros);
   const link = writeLink(request.scenario, { viewMs: endMs }, catalogue)!;
-  const story = draftStory(request);
-  const cure = story.comparison.bars.find(({ kind }) => kind === 'cure');
+  const story = draftWithTable(request);
+  const [cure] = story.cures;
   expect(story.failure !== undefined).toBe(story.kind !== 'outage');
 
   const asked = askStory(openLink(link));
@@ -40,9 +40,9 @@ it.each(BUTTONS)('in %s, the story, Why?, `why` and `fixes` agree about %s', asy
     if (cure === undefined) continue;
     // A fix's link is the replay that gave its figure.
     const fixed = requestLink(fixes[0].link).scenario;
-    const replayed = draftStory({ scenario: fixed, endMicros: request.endMicros, outcomeId: story.outcomeId });
-    expect(replayed.outcomeId === story.outcomeId ? replayed.comparison.bars[0]!.amount : 0).toBe(cure.amount);
-    expect(fixes[0].effect).toContain(cure.amount === 0 ? `(was ${story.comparison.bars[0]!.figure})` : cure.figure);
+    const replayed = draftWithTable({ scenario: fixed, endMicros: request.endMicros, outcomeId: story.outcomeId });
+    expect(replayed.outcomeId === story.outcomeId ? replayed.rows[0]!.amount : 0).toBe(cure.amount);
+    expect(fixes[0].effect).toContain(cure.amount === 0 ? `(was ${story.rows[0]!.figure})` : cure.figure);
   }
 });
 

@@ -33,6 +33,7 @@ const BACKLOG_METRICS: Readonly<Record<string, (get: (id: string) => number) => 
 };
 
 const OUTLASTS_TIMEOUT = 'Its price: the visibility timeout is a guess, and a rare large photo outlasts it.';
+const PAYMENTS_STAYS_DOWN = 'Payments never recovers. The bulkhead only keeps the other requests working.';
 const TIMES_OUT_LATE = 'A write whose leader crashed in the original run times out only after that run’s end.';
 
 /** By fix, the harms that do keep growing, each with its reason. An entry that no longer applies fails the test. */
@@ -51,7 +52,8 @@ const EXCEPTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'at-least-once': { jobsDoneTwice: 'Its price: the client also resends requests that did arrive.' },
   'stale-read-index': { operationsUnknown: 'The partition never heals, so the minority’s client gets no answers.' },
   'figure-8-with-the-rule': { operationsUnknown: TIMES_OUT_LATE },
-  bulkhead: { failedPurchases: 'Payments never recovers. The bulkhead only keeps the other requests working.' },
+  bulkhead: { failedPurchases: PAYMENTS_STAYS_DOWN },
+  'late-deadlines': { failedPurchases: PAYMENTS_STAYS_DOWN },
   'membership-safe': { operationsUnknown: TIMES_OUT_LATE },
 };
 

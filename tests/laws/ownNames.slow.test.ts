@@ -67,7 +67,9 @@ describe.each(SETUP_IDS)('%s, after some faults', (setupId) => {
   test('has names in place of all our nouns, in the right form', async () => {
     const { scenario } = getRequest();
     const nouns = listNouns(getWorld(scenario.world)!, scenario).map(({ word }) => word);
-    const ours = new RegExp(`\\b(${[...nouns, ...EXAMPLE_WORDS].join('|')})s?\\b(?!-)`, 'i');
+    // A web app's jobs and uploads aren't its unit of work, so they keep their words.
+    const examples = EXAMPLE_WORDS.filter((word) => getWorld(scenario.world)!.neutralTerms?.[word] !== word);
+    const ours = new RegExp(`\\b(${[...nouns, ...examples].join('|')})s?\\b(?!-)`, 'i');
     const misspelt = /zz[a-z]q|zz[a-z]Q(ys|iess)|\ban zz/;
     const all = await readMarked();
     for (const place of ['picture', 'captions', 'cards', 'why', 'story'] as const)
@@ -82,9 +84,9 @@ describe.each(SETUP_IDS)('%s, after some faults', (setupId) => {
         const { one, many } = getAwkward('bcdfghjkl'.indexOf(letter));
         return ending === 'y' ? one : many!;
       });
-    // What the picture and the note say depends on the names' lengths.
-    const { picture, note, ...marked } = await readMarked();
-    const { picture: _, note: __, ...awkward } = await readTexts(name(getAwkward));
+    // What the picture says depends on the names' lengths.
+    const { picture, ...marked } = await readMarked();
+    const { picture: _, ...awkward } = await readTexts(name(getAwkward));
     const expected = new Set(flatten(marked).map(toAwkward).map(withoutCaseOrArticle));
     const actual = flatten(awkward).map(withoutMarks).map(withoutCaseOrArticle);
     expect([...new Set(actual)].filter((text) => !expected.has(text))).toEqual([]);

@@ -7,7 +7,6 @@ import { withTerms } from '#engine/simulation/scenarios/worldTerms.ts';
 import { explain } from '#runs/analysis/explain.ts';
 import { recordRun } from '#runs/analysis/record.ts';
 import { startRun } from '#runs/analysis/run.ts';
-import { draftStory } from '#runs/stories/draftStory.ts';
 import type { StoryRequest } from '#runs/stories/storyRequest.ts';
 import { getExplanations } from '#worlds/registry/explanations.ts';
 import { getWorld } from '#worlds/registry/worlds.ts';
@@ -15,6 +14,7 @@ import { findCutOffText, findLayoutProblems } from '../engine/scene/layoutProble
 import { getTexts, runTo, SCREENS } from '../engine/scene/support.ts';
 import { PlaygroundDriver } from './playground/driver.ts';
 import { listTexts, startWithReports } from './processReports.ts';
+import { draftWithTable } from './storyTable.ts';
 
 export const withEveryName = (scenario: Scenario, getName: (index: number) => Name): Scenario => ({
   ...scenario,
@@ -101,18 +101,18 @@ export function listPlaygroundTexts(request: StoryRequest) {
     system,
     question,
     steps,
-    comparison,
+    table,
     actions,
     hiddenParts,
-  } = draftStory(request);
-  const bars = comparison.bars.flatMap(({ label, note, figure }) => [label, note, figure]);
+  } = draftWithTable(request);
   return {
     meters: [now, ...meters.flatMap(({ outcome }) => (outcome.describe ? describe(outcome) : []))],
     meterAnswers: meters.flatMap(({ outcome }) => listAnswerTexts(player.askWhy(undefined, outcome))),
-    story: [headline, detail, why, help, failedAttempt, system, question, comparison.title, ...actions, ...bars],
+    story: [headline, detail, why, help, failedAttempt, system, question, ...actions],
+    table: [...table.columns.map(({ label }) => label), ...table.offers.map(({ name }) => name)],
     chart: [chart?.title, chart?.description],
     secondAct: secondAct?.steps.map(({ text }) => text) ?? [],
-    note: [comparison.note],
+    rows: table.rows.flatMap(({ label, note }) => [label, note]),
     steps: steps.map(({ text }) => text),
     hiddenParts: [String(hiddenParts.length)],
   };

@@ -257,7 +257,11 @@ export function createEditActions(core: SessionCore): EditActions {
       const next = { ...current, scenario: { ...current.scenario, script }, own, off: [] };
       if (!validate(next.scenario)) return;
       const previousRun = recording.captureRun();
-      applyEdit(withTriedMove(next, triedMicros, findReplacedSettings(current.scenario.script, script, triedMicros)));
+      applyEdit(
+        triedMicros === undefined
+          ? { ...next, tried: undefined }
+          : withTriedMove(next, triedMicros, findReplacedSettings(current.scenario.script, script, triedMicros)),
+      );
       core.seek({ toMicros }, { previousRun, notice: PAST_CHANGED });
     },
 

@@ -253,8 +253,8 @@ export type SessionActions = {
   enableEntry(place: number, ...later: number[]): void;
   /** Replaces script entries as one undo step, and extends the run to show the new ones. It stays at the same time. */
   replaceEntries(indexes: readonly number[], entries: Scenario['script']): void;
-  /** Switches to a script that has a fix at `triedMicros`, as one undo step, and seeks to `toMicros`. */
-  tryScript(script: Scenario['script'], triedMicros: Micros, toMicros: Micros): void;
+  /** Switches to another script as one undo step, and seeks to `toMicros`. It has a fix at `triedMicros`, if that's given. */
+  tryScript(script: Scenario['script'], triedMicros: Micros | undefined, toMicros: Micros): void;
   /**
    * Reverts the last change, including opening a comparison, and seeks to when it was made. Keeps up to fifty steps.
    */

@@ -113,6 +113,12 @@ function getSettingPhrases(replays: Replays, action: Action, entry: ScenarioEntr
   const label = `“${parameter.label}”`;
   if (isBrief) return [`briefly changing ${label}`, `${label} changed briefly`];
   const to = ` to ${formatParameterValue(parameter, entry.value!)}`;
+  const [earlier, later] = [Number(before[parameter.name]), Number(entry.value)];
+  // A number that has a word, such as “off”, is neither higher nor lower.
+  if (parameter.kind === 'number' && !parameter.words?.[earlier] && !parameter.words?.[later]) {
+    const [verb, event] = later > earlier ? ['raising', 'rose'] : ['lowering', 'fell'];
+    return [`${verb} ${label}${to}`, `${label} ${event} from ${formatParameterValue(parameter, earlier)}${to}`];
+  }
   return findSettingPhrases(entry, action, getJobNoun(world)) ?? [`changing ${label}${to}`, `${label} changed${to}`];
 }
 

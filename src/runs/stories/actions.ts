@@ -76,6 +76,9 @@ function getKind({ scenario, world }: Run, gesture: Gesture, before: Parameters)
   if (row) return option?.improves ? 'fix' : 'fault';
   const last = entries.at(-1)!;
   if (isRemedy(last, world)) return 'fix';
+  const isCapacity = world.parameters.some(({ name, role }) => name === last.parameter && role === 'capacity');
+  const exceeds = (parameters: Parameters) => Number(last.value) > Number(parameters[String(last.parameter)]);
+  if (slider === undefined && isCapacity && exceeds(before)) return exceeds(scenario.parameters) ? 'fix' : 'repair';
   if (slider === undefined) return kind === 'fault' && last.do !== 'set' && !isFault(last, world) ? 'ordinary' : kind;
   const isBetterThan = (parameters: Parameters) =>
     slider.isCapacity || slider.isWorseIfLower

@@ -10,7 +10,7 @@ import { getFigureTitle } from './figurePhrases.ts';
 import type { Findings, SurvivalFindings } from './findings.ts';
 import { isDowntime, isLevel, listGaps } from './harms.ts';
 import { nameCure } from './help.ts';
-import type { Figures, Replays } from './replays.ts';
+import type { Figures, Replay, Replays } from './replays.ts';
 import type { Chart, ChartLine, ChartMark } from './story.ts';
 
 const MAX_MARKS = 3;
@@ -30,25 +30,37 @@ function findCounterpart(replays: Replays, findings: ChartedFindings) {
 /** A line before it's drawn. Its figures are at the chart's times. */
 export type Series = Pick<ChartLine, 'kind' | 'label'> & Pick<Figures, 'series' | 'amount'>;
 
+type CostLine = Pick<Figures, 'series' | 'amount'> & { readonly outcome: Outcome };
+
 /** The harm over time, beside the same run with the fix or without it. */
 export function drawStoryChart(replays: Replays, findings: ChartedFindings): Chart {
   const { outcome } = findings;
-  const lines: Series[] = [{ kind: 'actual', label: 'this run', ...replays.measure(outcome, replays.actual) }];
+  const measure = (replay: Replay) => measureForChart(replays, outcome, replay);
+  const lines: Series[] = [{ kind: 'actual', label: 'this run', ...measure(replays.actual) }];
   const marks = listMarks(replays, findings);
   const { actions, replay: calm } = findings.cause;
   if (findings.kind === 'outage' && actions.length > 0)
-    lines.push({ kind: 'withoutFault', label: 'without that', ...replays.measure(outcome, calm!) });
+    lines.push({ kind: 'withoutFault', label: 'without that', ...measure(calm!) });
+  const draw = (cost?: CostLine): Chart => ({
+    ...drawChart(replays, outcome, lines, marks, cost),
+    ...(outcome.gauge && { title: `Share of ${outcome.words!.noun}s that fail (total on the right)` }),
+  });
   const counterpart = findCounterpart(replays, findings);
-  if (counterpart === undefined) return drawChart(replays, outcome, lines, marks);
+  if (counterpart === undefined) return draw();
   const { replay, fixed, label, cost } = counterpart;
-  lines.push({ kind: replay === fixed ? 'withFix' : 'withoutFix', label, ...replays.measure(outcome, replay) });
-  return drawChart(
-    replays,
-    outcome,
-    lines,
-    marks,
-    cost && { ...replays.measure(cost.outcome, fixed), outcome: cost.outcome },
-  );
+  lines.push({ kind: replay === fixed ? 'withFix' : 'withoutFix', label, ...measure(replay) });
+  const costLine = cost && !outcome.gauge && { ...replays.measure(cost.outcome, fixed), outcome: cost.outcome };
+  return draw(costLine || undefined);
+}
+
+/** A total with a gauge lags behind the picture, so its line is the share that fails. */
+function measureForChart(replays: Replays, outcome: Outcome, replay: Replay): Pick<Figures, 'series' | 'amount'> {
+  const { series, amount } = replays.measure(outcome, replay);
+  const { gauge } = outcome;
+  return {
+    amount,
+    series: gauge ? replay.samples.map(({ values }) => 100 * (1 - values.get(gauge.metricId)!)) : series,
+  };
 }
 
 /** It draws the fix's `cost` only if that has the harm's unit. */
@@ -57,7 +69,7 @@ export function drawChart(
   outcome: Outcome,
   harmLines: readonly Series[],
   marks: readonly ChartMark[],
-  cost?: Pick<Figures, 'series' | 'amount'> & { readonly outcome: Outcome },
+  cost?: CostLine,
 ): Chart {
   const { times } = source;
   const costLines: Series[] =

@@ -8,11 +8,11 @@ import { formatOutcome } from '#worlds/common/picture/outcome.ts';
 import { describeFailure, describeStandardFix, MAX_SHOWN_FIXES, toUndiagnosed } from '../analysis/fixes/diagnose.ts';
 import type { LeadingDiagnosis } from '../analysis/fixes/findFixes.ts';
 import type { Difference } from '../forks/comparison.ts';
-import { openReplays } from './draftStory.ts';
+import { type Examination, examine } from './draftStory.ts';
 import { helps } from './effects.ts';
 import type { Cure, FailureFindings } from './failure.ts';
 import { describeAmount, describeEndlessWait, describeHarm, joinSentences, tellHarm } from './figurePhrases.ts';
-import { type Findings, investigate } from './findings.ts';
+import type { Findings } from './findings.ts';
 import type { Replays } from './replays.ts';
 import { hasStopped } from './stoppage.ts';
 import { describeRecovery, describeStoppage, explainStoppage } from './stoppagePhrases.ts';
@@ -24,22 +24,18 @@ const MAX_OTHER_FAILURES = 2;
  * A playground's story as the commands `why` and `fixes` print it, so that all three name the same failure, fix and
  * figure. The failures of its other harms follow. Undefined if the story names none, or can't afford its fixes.
  */
-export function diagnoseStory(request: StoryRequest): LeadingDiagnosis | undefined {
-  const examine = (outcomeId: string | undefined) => {
-    const replays = openReplays({ ...request, outcomeId });
-    const findings = investigate(replays, outcomeId);
+export function diagnoseStory(request: StoryRequest, examination: Examination): LeadingDiagnosis | undefined {
+  const diagnose = ({ replays, findings }: Examination) => {
     const failure = findings.kind === 'harm' && findings.failure?.untried.length === 0 ? findings.failure : undefined;
-    return {
-      replays,
-      findings,
-      harm: failure?.harm,
-      diagnosis: failure && toDiagnosis(replays, findings.outcome, failure),
-    };
+    return { harm: failure?.harm, diagnosis: failure && toDiagnosis(replays, findings.outcome, failure) };
   };
-  const { replays, findings, harm, diagnosis } = examine(request.outcomeId);
+  const { replays, findings } = examination;
+  const { harm, diagnosis } = diagnose(examination);
   const first = findings.stoppage ? withStoppage(replays, findings, diagnosis) : diagnosis;
   if (first === undefined) return undefined;
-  const others = findings.otherHarms.flatMap(({ outcome }) => examine(outcome.id).diagnosis ?? []);
+  const others = findings.otherHarms.flatMap(
+    ({ outcome }) => diagnose(examine({ ...request, outcomeId: outcome.id })).diagnosis ?? [],
+  );
   const byFailure = group([first, ...others], ({ failure }) => failure?.id);
   return { harm, failures: [...byFailure.values()].map(([one]) => one!).slice(0, 1 + MAX_OTHER_FAILURES) };
 }

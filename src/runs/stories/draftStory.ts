@@ -1,15 +1,16 @@
 import { uncapitalize } from '#common/utils/text.ts';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
 import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
 import { withTerms } from '#engine/simulation/scenarios/worldTerms.ts';
 import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { getPlaygrounds } from '#worlds/registry/setups.ts';
 import { getWorld } from '#worlds/registry/worlds.ts';
 import { describeFailure } from '../analysis/fixes/diagnose.ts';
+import { viewingToMicros } from '../playback/playground.ts';
 import { selectPlayground } from '../playback/selectPlayground.ts';
 import { describeAction, listHitKinds } from './actionPhrases.ts';
 import { type Action, listActions } from './actions.ts';
 import { describeFailedAttempt } from './attemptPhrases.ts';
-import { compareReplays } from './bars.ts';
 import { askWhy, type Case, traceCase } from './caseSteps.ts';
 import { drawStoryChart } from './chart.ts';
 import { getFigureTitle } from './figurePhrases.ts';
@@ -21,13 +22,18 @@ import { Replays } from './replays.ts';
 import { planSecondAct } from './secondAct.ts';
 import { listSteps } from './steps.ts';
 import { findStoppage } from './stoppage.ts';
-import type { Still, Story, StoryStep } from './story.ts';
+import { isUnharmed, type Still, type Story, type StoryStep } from './story.ts';
 import type { StoryRequest } from './storyRequest.ts';
 import { hasCauseOfWorst } from './subject.ts';
 import { summarize } from './summary.ts';
 
+/** In viewing time. A reader who presses *Break it* sees the healthy system first. */
+const FAULT_DELAY_MS = 2_000;
+
 /** Gets the share of the work that is done, as far as that can be estimated. */
 export type ProgressListener = (share: number) => void;
+
+export type Examination = { readonly replays: Replays; readonly findings: Findings };
 
 /** Plays the run once. It throws an `EventLimitError` if that takes too many events. */
 export function openReplays({ scenario, endMicros, isOngoing }: StoryRequest, onProgress?: ProgressListener): Replays {
@@ -36,12 +42,17 @@ export function openReplays({ scenario, endMicros, isOngoing }: StoryRequest, on
   return new Replays(run, listActions(run), endMicros, isOngoing, onProgress);
 }
 
-/** Finds the facts of a playground's run, and words them. The same request always gives the same story. */
-export function draftStory(request: StoryRequest, onProgress?: ProgressListener): Story {
+/** Finds the facts of a playground's run. The same request always gives the same findings. */
+export function examine(request: StoryRequest, onProgress?: ProgressListener): Examination {
   const replays = openReplays(request, onProgress);
   const { outcomeId, isOutcomeLoose } = request;
   const isWorstMeant = isOutcomeLoose && (findStoppage(replays) !== undefined || hasCauseOfWorst(replays, outcomeId));
-  return tellStory(replays, investigate(replays, isWorstMeant ? undefined : outcomeId));
+  return { replays, findings: investigate(replays, isWorstMeant ? undefined : outcomeId) };
+}
+
+export function draftStory(request: StoryRequest): Story {
+  const { replays, findings } = examine(request);
+  return tellStory(replays, findings);
 }
 
 export function tellStory(replays: Replays, findings: Findings): Story {
@@ -49,17 +60,18 @@ export function tellStory(replays: Replays, findings: Findings): Story {
   const example = traceExample(replays, findings);
   const steps = listSteps(replays, findings, example);
   const { headline, emphasis, detail, stoppage, why } = summarize(replays, findings);
-  const { title, bars, note } = compareReplays(replays, findings);
+  const kind = getKind(replays, findings);
   const failure = findings.kind === 'survival' ? undefined : findings.failure;
   const hasChart = findings.kind === 'outage' || (findings.kind !== 'survival' && failure !== undefined);
   const chart = hasChart ? drawStoryChart(replays, findings) : undefined;
   // *Why?* has the run itself to try a fix on.
   const secondAct = replays.isOngoing ? undefined : planSecondAct(replays, findings);
+  const firstFault = isUnharmed({ kind, stoppage }) ? findFirstFault(replays) : undefined;
   const reword = <Text extends string | undefined>(text: Text) => (text && applyTerms(world, text)) as Text;
   const rewordLabel = <Item extends { readonly label: string }>(item: Item) => ({ ...item, label: reword(item.label) });
   const rewordStep = <Step extends StoryStep>(step: Step) => ({ ...step, text: reword(step.text) });
   return {
-    kind: getKind(replays, findings),
+    kind,
     outcomeId: findings.outcome.id,
     harms: listSubjects(replays, findings).map(rewordLabel),
     system: reword(describeSystem(replays, findings)),
@@ -88,13 +100,22 @@ export function tellStory(replays: Replays, findings: Findings): Story {
     hiddenParts: listHiddenParts(replays, findings, example),
     question: getQuestion(replays, findings, example),
     steps: steps.map(rewordStep),
-    comparison: {
-      title: reword(title),
-      bars: bars.map((bar) => ({ ...rewordLabel(bar), note: reword(bar.note) })),
-      note: reword(note),
-    },
+    firstFault: firstFault && rewordLabel(firstFault),
     actions: replays.allActions.map((action) => reword(describeAction(replays, action))),
   };
+}
+
+/** The press of the first button under *Break it* that has a target, shortly after the story's end. */
+function findFirstFault(replays: Replays): Story['firstFault'] {
+  const { run, actual, endMicros } = replays;
+  const { view } = replays.read(actual.last);
+  const button = run.playground.buttons.find(
+    ({ command, isOn, appliesTo }) => command(view) && !isOn?.(view) && appliesTo?.(actual.parameters) !== false,
+  );
+  if (button === undefined) return undefined;
+  const atMs = Math.ceil(microsToMs(endMicros + viewingToMicros(run.scenario, FAULT_DELAY_MS)));
+  const commands = [...(button.prepare?.(view) ?? []), button.command(view)!];
+  return { label: button.label, entries: commands.map((command) => ({ atMs, ...command })) };
 }
 
 /** In the meters' order, so that an author's choice doesn't move the others. */

@@ -129,7 +129,7 @@ function findEndlessWait(replays: Replays, pair: FixPair, horizon: Horizon): Mea
 }
 
 /** Undefined if a look ahead can't be played, or has no fault to end. */
-function compareReplays(replays: Replays, { fixed, unfixed, aims }: FixPair, horizon: Horizon) {
+export function compareReplays(replays: Replays, { fixed, unfixed, aims }: FixPair, horizon: Horizon) {
   const { outcomes } = replays.run.playground;
   const own = toPeriod(replays, fixed, horizon);
   const other = own && toPeriod(replays, unfixed, horizon);

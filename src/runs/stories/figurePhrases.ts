@@ -51,10 +51,10 @@ export const formatOther = (outcome: Outcome, amount: number): string =>
 export const describeContrast = ({ outcome, amount, other }: Difference): string =>
   `${describeHarm(outcome, amount)}${other === 0 ? '' : ` instead of ${formatOutcome(outcome, other)}`}`;
 
-/** What a chart or the bars measure: "Timeouts", "The longest wait". */
-export function getFigureTitle(outcome: Outcome, isPeak = false): string {
+/** What a chart measures: "Timeouts", "The longest wait". */
+export function getFigureTitle(outcome: Outcome): string {
   if (isLevel(outcome) && outcome.unit) return `The longest ${outcome.noun}`;
-  return `${capitalize(getOutcomeName(outcome))}${isPeak ? ' at the peak' : ''}`;
+  return capitalize(getOutcomeName(outcome));
 }
 
 /** A harm that has been mentioned: "the timeouts", "the lost job", "the backlog", "the wait". */

@@ -19,6 +19,7 @@ import {
   type MeasuredHarm,
   selectOtherHarms,
 } from './harms.ts';
+import { findProtection, type Protection } from './protection.ts';
 import { findRecovery, type Recovery } from './recovery.ts';
 import type { LookAhead, Replay, Replays } from './replays.ts';
 import { findStoppage, hasStopped, listWorkOutcomes, type Stoppage } from './stoppage.ts';
@@ -70,6 +71,7 @@ export type SurvivalFindings = Common & {
   readonly isSlowed: boolean;
   /** The worst harm of the look ahead. */
   readonly harmAhead: Outcome | undefined;
+  readonly protection: Protection | undefined;
 };
 
 /** The work has stopped, and no harm with a named failure shows that. `outcome` counts the work done. */
@@ -218,6 +220,7 @@ function investigateSurvival(replays: Replays): SurvivalFindings {
     replay,
     isSlowed: slowed !== undefined,
     harmAhead: greatest(harmsAhead, ({ kind }) => WEIGHTS[kind]),
+    protection: findProtection(replays),
   };
 }
 

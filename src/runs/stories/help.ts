@@ -7,7 +7,7 @@ import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { formatOutcome } from '#worlds/common/picture/outcome.ts';
 import { getExplanations } from '#worlds/registry/explanations.ts';
 import type { Difference } from '../forks/comparison.ts';
-import { nameFix, nameSetting } from './actionPhrases.ts';
+import { nameFix } from './actionPhrases.ts';
 import { type Action, findReplacement } from './actions.ts';
 import type { Attempt } from './attempts.ts';
 import { type FixEffect, helps } from './effects.ts';
@@ -72,10 +72,6 @@ export function nameCure(replays: Replays, { fix }: Cure): string {
   return getFixText(replays, fix.id).term ?? 'the fix';
 }
 
-/** A control's name if it has one, because a reader will look for that. */
-export const labelCure = (replays: Replays, { fix }: Cure): string =>
-  fix.setting ? nameSetting(fix.setting) : `“${getFixText(replays, fix.id).name}”`;
-
 /** The catalogue's fix that an action is a form of. If it could be several, the failure decides. */
 function findAppliedText(replays: Replays, { row, option, replaced }: Action, failure: Suspect | undefined) {
   const ids = option?.fixIds ?? [];
@@ -137,6 +133,8 @@ function describeResult(replays: Replays, cure: Cure): string {
   if (horizon === 'total' && stillGrows) return `${result}, so it isn’t enough on its own.`;
   if (horizon === 'total') return `${result}${isNormal ? ', which is normal' : ''}.`;
   if (horizon === 'end') return `${result} too. ${describeEnd(replays, evidence)}`;
+  // The same figure in a longer replay is no news.
+  if (evidence.amount === amount) return joinSentences(`${result}.`, describeEndlessWait(replays, cure))!;
   return `${result} during this run. ${describeLater(replays, cure)}`;
 }
 

@@ -63,7 +63,7 @@ const LOOK_AHEAD_SAMPLES = 30;
 const SUBSAMPLES = 5;
 const MAX_SAMPLES = 400;
 /** The work for one story, in events. Counting events instead of time gives every reader the same story. */
-const EVENT_BUDGET = 180_000;
+export const EVENT_BUDGET = 180_000;
 /** What reading the meters once costs, in events. */
 const SAMPLE_COST = 4;
 /** A story takes its budget and about this many recordings, after it has played the run once. */
@@ -127,6 +127,12 @@ export class Replays {
     return Math.floor(this.budget / this.cost);
   }
 
+  /** Starts another budget, which may allow the replays that the last one didn't. */
+  renewBudget(events: number): void {
+    this.budget = events;
+    for (const [key, replay] of this.cache) if (replay === undefined) this.cache.delete(key);
+  }
+
   /** The actual run just before an entry of its script or `fixMicros`, or at the opening. It's valid until the next call. */
   viewBefore(micros: Micros): WorldView {
     return this.read(this.snapshots.get(micros)!).view;
@@ -154,11 +160,12 @@ export class Replays {
     return this.cache.get(key);
   }
 
-  /** A fix holds for the whole run, so it replaces the actions that change its settings. */
-  withFix(changes: Parameters): Replay | undefined {
+  /** A fix holds for the whole run, so it replaces the actions that change its settings. It comes at `fixMicros`, unless it `restarts` the run. */
+  withFix(changes: Parameters, restarts = false): Replay | undefined {
     const { world, scenario } = this.run;
     const omitted = this.actions.filter(({ entries }) => entries.some(({ parameter }) => String(parameter) in changes));
-    if (needsRestart(changes, world)) return this.tryToPlay(omitted, [], { ...scenario.parameters, ...changes });
+    if (restarts || needsRestart(changes, world))
+      return this.tryToPlay(omitted, [], { ...scenario.parameters, ...changes });
     const atMs = microsToMs(this.fixMicros);
     const commands = withLogReplayEnded(toCommands(changes), world, scenario.parameters);
     return this.tryToPlay(

@@ -11,39 +11,6 @@ export type StoryStep = Still & {
   readonly text: string;
 };
 
-/** What *Try it* makes of the run. */
-export type FixTrial = {
-  /** The whole script of the replay. */
-  readonly script: readonly ScenarioEntry[];
-  /** When the script has the fix. */
-  readonly atMicros: Micros;
-  /** Its control under *Fix it*. */
-  readonly rowId: string | undefined;
-  /** Shortly before the trouble. */
-  readonly watchMicros: Micros;
-};
-
-/** One replay. Only a `cure` is green. A `falseCure` only postpones or moves the harm. */
-export type Bar = {
-  readonly kind: 'actual' | 'withoutFault' | 'withoutFix' | 'cure' | 'falseCure';
-  readonly label: string;
-  readonly amount: number;
-  readonly figure: string;
-  readonly note?: string | undefined;
-  /** Some work is never done with this cure, so it isn't green. */
-  readonly isPartial?: boolean;
-  /** For a cure: its id in the world's catalogue. */
-  readonly fixId?: string;
-  readonly trial?: FixTrial;
-};
-
-export type Comparison = {
-  /** The figure that the bars show: "Timeouts". */
-  readonly title: string;
-  readonly bars: readonly Bar[];
-  readonly note: string | undefined;
-};
-
 export type ChartLine = {
   /** A `cost` is another harm, in the run with the fix. */
   readonly kind: 'actual' | 'withFix' | 'withoutFix' | 'withoutFault' | 'cost';
@@ -127,12 +94,13 @@ export type Story = {
   readonly question: string | undefined;
   /** In time order. Where a step tells several things, each has a line. */
   readonly steps: readonly StoryStep[];
-  readonly comparison: Comparison;
+  /** For a run in which nothing broke: the setup's first fault, to follow the story's end. */
+  readonly firstFault: { readonly label: string; readonly entries: readonly ScenarioEntry[] } | undefined;
   /** Every action, as a sentence with its time. */
   readonly actions: readonly string[];
 };
 
-export const isUnharmed = ({ kind, stoppage }: Story): boolean =>
+export const isUnharmed = ({ kind, stoppage }: Pick<Story, 'kind' | 'stoppage'>): boolean =>
   stoppage === undefined && (kind === 'prevention' || kind === 'survival' || kind === 'calm');
 
 export const isGoodNews = (story: Story): boolean =>

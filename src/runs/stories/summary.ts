@@ -24,7 +24,7 @@ import { getSeverity, isDowntime, isEcho, isGrave, isTrouble, type MeasuredHarm 
 import type { Replays } from './replays.ts';
 import { describeStoppage, explainStoppage, tellStoppage } from './stoppagePhrases.ts';
 import type { Story } from './story.ts';
-import { explainSurvival } from './survival.ts';
+import { describeHeadroom, describeProtection, explainSurvival } from './survival.ts';
 
 type Summary = Pick<Story, 'headline' | 'emphasis' | 'detail' | 'why'>;
 
@@ -192,9 +192,11 @@ function summarizeSurvival(replays: Replays, findings: SurvivalFindings): Summar
         ? { headline: NO_HARM_IN_PART, emphasis: NO_HARM_IN_PART }
         : { headline: 'Nothing went wrong in this run.', emphasis: 'Nothing went wrong' }),
       detail: joinSentences(`It had ${done}.`, warning),
-      why: undefined,
+      why: describeProtection(findings) ?? joinSentences('No fault tested the system.', describeHeadroom(replays)),
     };
-  const why = stoppage ? explainStoppage(stoppage, findings.recovery) : explainSurvival(replays, findings)?.text;
+  const why = stoppage
+    ? explainStoppage(stoppage, findings.recovery)
+    : joinSentences(explainSurvival(replays, findings)?.text, describeProtection(findings));
   if (isSlowed) {
     const other = formatOther(outcome, replays.measure(outcome, replay!).amount);
     return {
@@ -205,5 +207,6 @@ function summarizeSurvival(replays: Replays, findings: SurvivalFindings): Summar
     };
   }
   const emphasis = harmAhead || stoppage ? 'the system has coped so far' : 'the system kept working';
-  return { headline: writeHeadline(replays, faults, 'but', emphasis), emphasis, detail: warning, why };
+  const headline = writeHeadline(replays, faults, 'but', emphasis);
+  return { headline, emphasis, detail: warning, why: why ?? describeHeadroom(replays) };
 }

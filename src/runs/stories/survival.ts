@@ -4,10 +4,11 @@ import { areConnected } from '#engine/simulation/kernel/network.ts';
 import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
 import type { WorldView } from '#engine/simulation/kernel/types.ts';
 import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
-import { findLeader, findTarget } from './actionPhrases.ts';
+import { findLeader, findTarget, nameSetting } from './actionPhrases.ts';
 import type { Action } from './actions.ts';
+import { tellHarm } from './figurePhrases.ts';
 import type { SurvivalFindings } from './findings.ts';
-import { isLevel } from './harms.ts';
+import { isHarm, isLevel } from './harms.ts';
 import type { Replays } from './replays.ts';
 import type { Still } from './story.ts';
 
@@ -29,6 +30,20 @@ export function explainSurvival(replays: Replays, findings: SurvivalFindings): (
   const texts = [...new Set(reasons.map(({ text }) => text))].slice(-MAX_REASONS);
   const subject = withDisplayNames(replays.run.world, reasons.flatMap(({ addresses = [] }) => addresses).join(', '));
   return { atMicros, subject, text: texts.join(' ') };
+}
+
+export function describeProtection({ protection }: SurvivalFindings): string | undefined {
+  if (protection === undefined) return undefined;
+  const { safeguard, harm } = protection;
+  const name = safeguard.option.subject ?? nameSetting(safeguard);
+  return `${name} protected the system. In a replay without that, ${tellHarm(harm.outcome, harm.amount)}.`;
+}
+
+/** How far the backlog or the wait rose in a run in which it stayed normal. */
+export function describeHeadroom(replays: Replays): string | undefined {
+  const level = replays.run.playground.outcomes.find((outcome) => isHarm(outcome) && isLevel(outcome));
+  const amount = level && replays.measure(level, replays.actual).amount;
+  return amount ? `It had enough capacity for its load, so ${tellHarm(level, amount, true)}.` : undefined;
 }
 
 function findReason(replays: Replays, findings: SurvivalFindings, fault: Action): Reason | undefined {

@@ -9,11 +9,11 @@ import { readLink } from '#engine/simulation/scenarios/link.ts';
 import { playIncident } from '#runs/on-call/playIncident.ts';
 import { type Deal, dealShift, listOptions } from '#runs/on-call/shift.ts';
 import { writeShiftLink } from '#runs/on-call/shiftLink.ts';
-import { draftStory } from '#runs/stories/draftStory.ts';
 import { catalogue } from '#worlds/registry/library.ts';
 import { requestLink } from '../../runs/stories/support.ts';
 import { ENGINES, launch } from '../../support/engines.ts';
 import { EXITS, expectKillToSurvive } from '../../support/leaveAfterKill.ts';
+import { draftWithTable } from '../../support/storyTable.ts';
 import { Key, type Point, type WebDriverSession, waitUntil } from '../../support/webDriver.ts';
 
 const LAPTOP = { width: 1366, height: 768 };
@@ -185,7 +185,7 @@ describe.each(ENGINES.map((engine) => [engine.name, engine] as const))('%s', (_,
     await page.waitFor('dialog a', /^Open the story/);
     await page.goto(await page.evaluate(() => document.querySelector<HTMLInputElement>('dialog [readonly]')!.value));
     await page.waitFor('[data-story="summary"] button', /^Watch it happen/);
-    const story = draftStory(requestLink(await page.evaluate(() => location.hash)));
+    const story = draftWithTable(requestLink(await page.evaluate(() => location.hash)));
     const getTexts = (selector: string) =>
       page.evaluate(
         (query) => [...document.querySelectorAll(query)].map(({ textContent }) => textContent.replace(/\s/g, ' ')),
@@ -197,9 +197,11 @@ describe.each(ENGINES.map((engine) => [engine.name, engine] as const))('%s', (_,
     await page.waitFor('[data-story="steps"] [data-address]', /crashed/);
     await waitUntil('the comparison', async () => {
       await page.type('body', Key.pageDown);
-      return (await getTexts('[data-story="comparison"]')).length > 0;
+      return (await getTexts('[data-fix-table]')).length > 0;
     });
-    expect(await getTexts('[data-bar] b')).toEqual(story.comparison.bars.map(({ figure }) => figure));
+    expect(await getTexts('[data-figure]')).toEqual(
+      story.rows.flatMap(({ cells }) => cells.map(({ figure }) => figure)),
+    );
   });
 
   test('at phone width, a user plays an incident of On call, with the same figures as in Node', async () => {

@@ -150,10 +150,10 @@ test('a phone asks what helps while the projector plays, and only the projector 
   await open('do=set:failureProbability=1@8000,set:failureProbability=0@12000&t=14000');
   await expectSameRun(projector, [phone]);
   await askWhy(phone);
-  await phone.locator('[data-bar="cure"]').first().waitFor();
-  await expectAbsent(button(phone, 'Try it'));
+  await phone.locator('[data-row="fix"]').first().waitFor();
+  await expectAbsent(phone.locator('[data-watch]'));
   await askWhy(projector);
-  await projector.locator('[data-bar="cure"]', { hasText: 'backoff' }).getByRole('button', { name: 'Try it' }).click();
+  await projector.locator('[data-fix-id="backoff"] [data-figure]').first().click();
   await openControls(phone, 'Fix it');
   await choice(phone, 'Retries').getByText('Backoff').waitFor();
   await expectFollowing(projector, [phone]);

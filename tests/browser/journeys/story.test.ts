@@ -47,7 +47,9 @@ test.for([LAPTOP, PHONE])(
     expect(await findAccessibilityViolations(page)).toEqual([]);
 
     await pressUntilComparison(page);
-    expect(await page.locator('[data-bar] b').allInnerTexts()).toEqual(['89', '0', '89', '0']);
+    await page.locator('[data-fix-table]').waitFor();
+    const harms = await page.locator('[data-row] td:nth-of-type(2) [data-figure]').allInnerTexts();
+    expect(harms.slice(0, 4)).toEqual(['89', '0', '89', '0']);
     await page.getByText(/^Everything that was done/).click();
     expect(await page.locator('details li').count()).toBe(2);
     expect(await getHorizontalOverflow(page)).toBe(0);
@@ -64,7 +66,7 @@ test.for([LAPTOP, PHONE])(
 
 const DEAD_WORKER = '#/story?s=sandbox-uneven&r=7&do=crash:worker-2@5000&t=25000&e=7';
 
-test('a term opens its definition, and Try it plays the run with the fix', async ({ open }) => {
+test('a term opens its definition, and a row plays the run with the fix', async ({ open }) => {
   const { page } = await open(DEAD_WORKER, LAPTOP);
   await page.getByRole('button', { name: 'health checks', exact: true }).press('Enter');
   await page.getByRole('dialog', { name: /^Health check/ }).waitFor();
@@ -74,7 +76,7 @@ test('a term opens its definition, and Try it plays the run with the fix', async
   await pressUntilComparison(page);
   await page.getByRole('link', { name: /^Troubleshoot: / }).waitFor();
   // A click this soon after the screen has changed counts as a double tap.
-  await page.getByRole('link', { name: 'Try it', exact: true }).first().press('Enter');
+  await page.locator('[data-fix-id="health-checks"] a').press('Enter');
   await waitForPlayer(page);
   expect(await page.getByRole('switch', { name: /Health checks/ }).isChecked()).toBe(true);
   await button(page, 'Pause').waitFor();

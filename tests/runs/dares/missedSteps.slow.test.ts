@@ -51,7 +51,7 @@ it.each([
 
 it('says that a fix from the start would undo an earlier step', () => {
   const { player, dare, endMicros } = openBeforeLastMove('sandbox-retries', 'redrive');
-  const { trial } = askStory(player, 'deadLetters').cures.find(({ label }) => /Backoff/.test(label))!;
-  expect(complete(findUndoneStep(getRun(player), trial!.script, dare, endMicros))).toMatchObject({ kind: 'undone' });
+  const { run } = askStory(player, 'deadLetters').cures.find(({ label }) => /Backoff/.test(label))!;
+  expect(complete(findUndoneStep(getRun(player), run.script, dare, endMicros))).toMatchObject({ kind: 'undone' });
   expect(complete(findUndoneStep(getRun(player), player.state.scenario.script, dare, endMicros))).toBeUndefined();
 });

@@ -76,10 +76,8 @@ describe.each(SETUP_IDS)('%s', (preset) => {
       const fromStart = ahead.includes(option) ? [] : askStory(unfixed, meter).cures;
       const row = fixes.find(({ id }) => id === rowId)!;
       const isCure = fromStart.some(
-        ({ trial }) =>
-          trial &&
-          readOption(row, getParametersBefore({ ...unfixed.state.scenario, script: trial.script }, Infinity)) ===
-            option,
+        ({ run }) =>
+          readOption(row, getParametersBefore({ ...unfixed.state.scenario, script: run.script }, Infinity)) === option,
       );
       expect(ahead.includes(option) || isCure, [...lines, ...fromStart.map(({ label }) => label)].join('\n')).toBe(
         true,

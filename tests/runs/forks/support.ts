@@ -6,11 +6,11 @@ import { describeMoves } from '#runs/forks/help/moves.ts';
 import { findWhatHelps } from '#runs/forks/help/whatHelps.ts';
 import { toPlaygroundRun } from '#runs/forks/playgroundRun.ts';
 import { complete } from '#runs/forks/task.ts';
-import { draftStory } from '#runs/stories/draftStory.ts';
 import { toWhyRequest } from '#runs/stories/storyRequest.ts';
 import { catalogue } from '#worlds/registry/library.ts';
 import { toLines } from '../../../scripts/diagnosis/forkAnswers.ts';
 import { PlaygroundDriver } from '../../support/playground/driver.ts';
+import { draftWithTable } from '../../support/storyTable.ts';
 
 export function openLink(hash: string): PlaygroundDriver {
   const link = readLink(hash, catalogue);
@@ -76,8 +76,7 @@ export function askStory({ session, playground, state }: PlaygroundDriver, outco
     playground,
     playground.outcomes.find(({ id }) => id === outcomeId),
   );
-  const story = draftStory(toWhyRequest(state.scenario, state.viewMicros, asked?.id, outcomeId === undefined));
-  return { ...story, cures: story.comparison.bars.filter(({ kind }) => kind === 'cure') };
+  return draftWithTable(toWhyRequest(state.scenario, state.viewMicros, asked?.id, outcomeId === undefined));
 }
 
 /** Lowers the event limit of the forks whose script matches. */

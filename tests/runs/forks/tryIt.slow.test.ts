@@ -35,10 +35,10 @@ function tryEach(link: string) {
   const cures = [undefined, ...askStory(asked).harms.map(({ outcomeId }) => outcomeId)].flatMap(
     (id) => askStory(asked, id).cures,
   );
-  return [...new Map(cures.map((cure) => [cure.fixId, cure])).values()].flatMap(({ trial, fixId }) => {
-    if (trial === undefined) return [];
+  return [...new Map(cures.map((cure) => [cure.fixId, cure])).values()].flatMap(({ run, fixId }) => {
+    if (run.parameters) return [];
     const player = openLink(link);
-    player.state.tryScript(trial.script, trial.atMicros, viewMicros);
+    player.state.tryScript(run.script, run.fixMicros, viewMicros);
     const { state } = player;
     const reloaded = openLink(
       writeLink(state.scenario, { ...getViewKeys(state), viewMs: microsToMs(viewMicros) }, catalogue),

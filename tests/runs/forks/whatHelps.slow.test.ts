@@ -28,7 +28,7 @@ it('gives each offer’s gain and cost, and offers to undo the fault', () => {
 
 it('offers the outage’s end, and backoff from the start, while an outage causes dead letters', () => {
   const player = openLink('#/play?s=sandbox-retries&t=10000&e=6').press('outage').wait(8);
-  expect(askStory(player).cures[0]!.trial!.script).toContainEqual(expect.objectContaining({ value: 'exponential' }));
+  expect(askStory(player).cures[0]!.run.script).toContainEqual(expect.objectContaining({ value: 'exponential' }));
   expect(askWhatHelps(player).offers.at(-1)!.moves).toMatchObject([{ kind: 'repair', fault: expect.any(String) }]);
 });
 
@@ -44,8 +44,8 @@ it.each([
 it('inserts an earlier fix before the actions that follow it, and Undo takes it back', () => {
   const player = openLink('#/play?s=sandbox-queue&r=3&do=crash:worker-1@11500.001&t=16500.001&e=6');
   const { scenario } = player.state;
-  const { script, atMicros, watchMicros } = askStory(player).cures[0]!.trial!;
-  player.state.tryScript(script, atMicros, watchMicros);
+  const { script, fixMicros, watchMicros } = askStory(player).cures[0]!.run;
+  player.state.tryScript(script, fixMicros, watchMicros);
   player.state.play();
   expect(player.state.scenario.script).toEqual([
     { atMs: 6000.001, do: 'set', parameter: 'idempotent', value: true },
@@ -95,8 +95,8 @@ it('tries an earlier fix before the fault, and not before its repair', () => {
   const player = openLink(
     '#/play?s=sandbox-queue&r=3&do=set:failureProbability=0.5@9000,set:failureProbability=0@29000&t=30000&e=6',
   );
-  const { cures, comparison } = askStory(player);
-  expect([cures[0]!.trial!.atMicros, comparison.bars[0]!.amount]).toEqual([6_000_001, player.metric('lost')]);
+  const { cures, rows } = askStory(player);
+  expect([cures[0]!.run.fixMicros, rows[0]!.amount]).toEqual([6_000_001, player.metric('lost')]);
 });
 
 it('does not claim that nothing helps if it had to drop trials', () => {

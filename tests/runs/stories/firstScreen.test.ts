@@ -1,20 +1,21 @@
 import { expect, test } from 'vitest';
-import { draftStory } from '#runs/stories/draftStory.ts';
+import { examine } from '#runs/stories/draftStory.ts';
+import { draftWithTable } from '../../support/storyTable.ts';
 import { requestLink } from './support.ts';
 
-const draft = (keys: string) => draftStory(requestLink(`#/story?s=sandbox-${keys}&e=7`));
+const draft = (keys: string) => draftWithTable(requestLink(`#/story?s=sandbox-${keys}&e=7`));
 
 test('a normal failover is good news, with a gap that ends and no faster timer', () => {
-  const { kind, chart, secondAct, comparison } = draft('raft&r=7&do=crash:leader@950');
-  expect([kind, secondAct, comparison.bars.filter((bar) => bar.kind === 'cure')]).toEqual(['failover', undefined, []]);
+  const { kind, chart, secondAct, rows } = draft('raft&r=7&do=crash:leader@950');
+  expect([kind, secondAct, rows.filter((row) => row.kind === 'fix')]).toEqual(['failover', undefined, []]);
   expect(chart!.lines).toMatchObject([{ gaps: [{ fromMicros: expect.closeTo(950_000, -4) }] }]);
   expect(chart!.lines[0]!.gaps![0]!.toMicros).toBeLessThan(1_300_000);
 });
 
 test('with backoff, a 20 s outage leaves 1 dead letter, which the second act plays to its end', () => {
-  const { failure, comparison, secondAct } = draft('retries&r=3&do=outage@9000.001');
+  const { failure, rows, secondAct } = draft('retries&r=3&do=outage@9000.001');
   expect(failure?.id).toBe('retry-storm');
-  expect(comparison.bars).toMatchObject([{ amount: 21 }, { amount: 0 }, { kind: 'cure', fixId: 'backoff' }]);
+  expect(rows.slice(0, 3)).toMatchObject([{ amount: 21 }, { amount: 0 }, { kind: 'fix', fixId: 'backoff' }]);
   expect(secondAct!.scenario.script.at(-1)).toMatchObject({ do: 'recover' });
   expect(secondAct!.steps.at(-1)!.figure).toBe('1');
 });
@@ -55,6 +56,31 @@ test('a run without a harm keeps its picture instead of a chart', () => {
     why: expect.any(String),
     chart: undefined,
   });
+});
+
+test('a story in which nothing broke offers the setup’s first fault, after its end', () => {
+  const { kind, why, firstFault } = draft('retries&r=7&t=30000');
+  expect([kind, why]).toEqual(['calm', expect.any(String)]);
+  expect(firstFault!.entries).toEqual([{ do: 'outage', atMs: expect.toSatisfy((ms) => ms > 30_000) }]);
+  expect(draft('retries&r=3&do=outage@9000.001').firstFault).toBeUndefined();
+});
+
+test('a safeguard has protected the system only if a replay without it has a harm', () => {
+  const findProtection = (keys: string) => {
+    const { findings } = examine(requestLink(`#/story?s=sandbox-retries&r=7&${keys}&e=7`));
+    return findings.kind === 'survival' && findings.protection;
+  };
+  expect(findProtection('do=set:failureProbability=0.2@7000&t=30000')).toMatchObject({
+    safeguard: { row: { id: 'retry' } },
+    harm: { outcome: { id: 'lost' } },
+  });
+  expect(findProtection('t=30000')).toBeUndefined();
+});
+
+test('the web app’s chart shows the outage as soon as the site is down, although users still retry', () => {
+  const { chart } = draft('web-app&r=21&do=slow:payments;100@9000&t=45000');
+  const [actual, fixed] = chart!.lines.map(({ values }) => values[chart!.times.findIndex((micros) => micros >= 22e6)]);
+  expect([actual, fixed]).toEqual([100, 0]);
 });
 
 test.each([

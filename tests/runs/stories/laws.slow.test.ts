@@ -9,14 +9,14 @@ import { startRun } from '#runs/analysis/run.ts';
 import { countsUndoneJobs } from '#runs/forks/comparison.ts';
 import { viewingToMicros } from '#runs/playback/playground.ts';
 import { getOpeningMicros, readFigure, takeSample } from '#runs/playback/scoreboard.ts';
-import { listBars } from '#runs/stories/bars.ts';
-import { openReplays, tellStory } from '#runs/stories/draftStory.ts';
+import { examine, openReplays, tellStory } from '#runs/stories/draftStory.ts';
 import { type FixEffect, helps, isPartial } from '#runs/stories/effects.ts';
 import type { FailureFindings } from '#runs/stories/failure.ts';
 import { type Findings, investigate } from '#runs/stories/findings.ts';
 import type { Replay, Replays } from '#runs/stories/replays.ts';
 import { isGoodNews, type Story } from '#runs/stories/story.ts';
 import type { StoryRequest } from '#runs/stories/storyRequest.ts';
+import { tabulate } from '#runs/stories/table/tabulate.ts';
 import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { formatOutcome } from '#worlds/common/picture/outcome.ts';
 import { catalogue } from '#worlds/registry/library.ts';
@@ -49,7 +49,9 @@ function replayAfresh(
     const later = ahead.map((to) => readFigure(outcome, { from, to }));
     const isPeak = outcome.limit !== undefined || outcome.describeRemaining;
     const [amount, final] = [figures, [...figures, ...later]].map((all) => (isPeak ? Math.max(...all) : all.at(-1)!));
-    return { amount: amount!, end, figures, ahead: later, final: final! };
+    const { gauge } = outcome;
+    const line = gauge ? samples.map(({ values }) => 100 * (1 - values.get(gauge.metricId)!)) : figures;
+    return { amount: amount!, end, figures, line, ahead: later, final: final! };
   };
 }
 
@@ -67,6 +69,30 @@ function checkScript({ run, actions, allActions }: Replays, { script, omitted }:
   expect(actions).toEqual(expect.arrayContaining([...omitted]));
 }
 
+/** Each figure is that of the run which its row plays, and each mark points the right way. */
+function checkTable(request: StoryRequest): void {
+  const { replays, findings } = examine(request);
+  const table = tabulate(replays, findings);
+  const { outcomes } = replays.run.playground;
+  expect(table.rows.length + table.skipped.length).toBeLessThanOrEqual(8);
+  expect(new Set(table.rows.map(({ id }) => id)).size).toBe(table.rows.length);
+  expect(JSON.stringify(table)).not.toMatch(/undefined|NaN|\{[a-z]+\}/);
+  for (const { run, cells } of table.rows) {
+    const measure = replayAfresh(replays, { ...run, parameters: run.parameters ?? request.scenario.parameters });
+    for (const [index, { outcomeId }] of table.columns.entries()) {
+      const outcome = outcomes.find(({ id }) => id === outcomeId)!;
+      const { amount, mark } = cells[index]!;
+      expect([measure(outcome).amount, measure(outcome).end]).toContain(amount);
+      const gain = (outcome.kind === 'done' ? 1 : -1) * (amount - table.rows[0]!.cells[index]!.amount);
+      if (mark) expect(Math.sign(gain)).toBe(mark === 'better' ? 1 : -1);
+    }
+    const grave = outcomes.filter(
+      (harm) => ['refused', 'failed', 'wrong'].includes(harm.kind) && measure(harm).amount > 0,
+    );
+    expect(table.columns.map(({ outcomeId }) => outcomeId)).toEqual(expect.arrayContaining(grave.map(({ id }) => id)));
+  }
+}
+
 function checkStory(request: StoryRequest): void {
   const replays = openReplays(request);
   const findings = investigate(replays);
@@ -78,12 +104,10 @@ function checkStory(request: StoryRequest): void {
   const own = actual(outcome);
   const limit = outcome.limit ?? 1;
 
-  for (const { replay, kind, label } of listBars(replays, findings)) {
-    checkScript(replays, replay, kind === 'cure' || kind === 'falseCure' ? 9 : 0);
-    expect(story.comparison.bars).toContainEqual(
-      expect.objectContaining({ label, figure: formatOutcome(outcome, afresh(replay)(outcome).amount) }),
-    );
-  }
+  for (const { replay } of findings.kind === 'survival' ? [] : [findings.cause, ...findings.shares])
+    if (replay) checkScript(replays, replay, 0);
+  for (const { replay } of findings.kind === 'harm' ? (findings.failure?.cures ?? []) : [])
+    checkScript(replays, replay, 9);
   for (const other of findings.otherHarms) expect(other.amount).toBe(actual(other.outcome).amount);
   const grave = outcomes.filter((harm) => ['failed', 'wrong'].includes(harm.kind) && actual(harm).amount > 0);
   const told = [
@@ -146,11 +170,11 @@ function checkStory(request: StoryRequest): void {
   expect(story.why !== undefined).toBe(findings.failure !== undefined);
   // A failure that keeps a harm going needs the fault that set it off.
   if (findings.failure && !findings.failure.trigger) checkExplanation(replays, outcome, findings.failure);
-  if (story.chart) expect(story.chart.lines[0]!.values).toEqual(own.figures);
+  if (story.chart) expect(story.chart.lines[0]!.values).toEqual(own.line);
   const cure = cures.find(helps);
   if (cure && story.secondAct) {
     if (isPartial(replays, cure)) expect(story.chart!.lines).toHaveLength(1);
-    else expect(story.chart!.lines[1]!.values).toEqual(afresh(cure.replay)(outcome).figures);
+    else expect(story.chart!.lines[1]!.values).toEqual(afresh(cure.replay)(outcome).line);
     const { scenario, steps } = story.secondAct;
     const key = ({ total: 'amount', end: 'end', ahead: 'final', repaired: 'final' } as const)[cure.horizon];
     expect(steps.at(-1)!.figure).toBe(formatOutcome(outcome, replayAfresh(replays, scenario)(outcome)[key]));
@@ -246,6 +270,7 @@ function checkExplanation(replays: Replays, outcome: Outcome, { match, harm }: F
 function checkRun(request: StoryRequest): void {
   try {
     checkStory(request);
+    checkTable(request);
   } catch (error) {
     (error as Error).message += `\n${writeLink(request.scenario, { viewMs: request.endMicros / 1_000 }, catalogue)}`;
     throw error;

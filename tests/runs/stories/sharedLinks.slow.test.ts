@@ -9,6 +9,7 @@ import type { Cure } from '#runs/stories/failure.ts';
 import { investigate } from '#runs/stories/findings.ts';
 import type { Replay } from '#runs/stories/replays.ts';
 import { SHARED_LINKS } from '../../support/sharedLinks.ts';
+import { draftWithTable } from '../../support/storyTable.ts';
 import { requestLink } from './support.ts';
 
 /** A story's findings as plain values. An action goes by its last command's verb or parameter. */
@@ -101,8 +102,8 @@ it('blames several faults if no single one explains the harm', () => {
 
 it('doesn’t call a fix a postponement if the harm never returns', () => {
   expect(find(SHARED_LINKS['late-session']).cures![0]).toMatchObject({ row: 'Delivery', verdict: 'prevented' });
-  expect(find(SHARED_LINKS['late-session']).story.comparison.bars).toContainEqual(
-    expect.objectContaining({ kind: 'cure', label: expect.stringContaining('session') }),
+  expect(draftWithTable(requestLink(SHARED_LINKS['late-session'])).cures).toContainEqual(
+    expect.objectContaining({ mark: 'better', label: expect.stringContaining('session') }),
   );
 });
 
@@ -210,8 +211,8 @@ it('blames the fault, and not the read that reveals it', () => {
 it('names an earlier fault too if the later one does no harm without it', () => {
   const actions =
     'set:publishing=outbox@10000.001,crash:web-app@14750.001,restart:web-app@18750.002,crash:relay@23900.001,restart:relay@28900.003';
-  const { story } = open(`sandbox-outbox&r=211&do=${actions}&t=42900.003`);
-  expect(story.comparison.bars.filter(({ kind }) => kind === 'withoutFault')).toMatchObject([
+  const { rows } = draftWithTable(requestLink(`#/story?s=sandbox-outbox&r=211&do=${actions}&t=42900.003&e=7`));
+  expect(rows.filter(({ id }) => ['without:14750.001:0', 'without:23900.001:0'].includes(id))).toMatchObject([
     { label: expect.stringContaining('web app'), amount: 0 },
     { label: expect.stringContaining('relay'), amount: 0 },
   ]);

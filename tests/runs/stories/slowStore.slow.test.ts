@@ -2,17 +2,18 @@ import { describe, expect, it } from 'vitest';
 import { listLinkedTimes } from '#engine/narration/wording.ts';
 import { draftStory } from '#runs/stories/draftStory.ts';
 import { toWhyRequest } from '#runs/stories/storyRequest.ts';
+import { draftWithTable } from '../../support/storyTable.ts';
 import { requestLink } from './support.ts';
 
 const slowDown = (factor: number) =>
   requestLink(`#/story?s=sandbox-slow-store&do=slow:photo-store;${factor};forMs=40000@10000`);
 
 describe('a store that is 12 times slower from 10 s, for 40 s', () => {
-  const story = draftStory(slowDown(12));
+  const story = draftWithTable(slowDown(12));
 
   it('causes duplicates, which idempotency would have removed', () => {
     expect(story.outcomeId).toBe('duplicates');
-    expect(story.comparison.bars.find(({ trial }) => trial?.rowId === 'idempotent')?.amount).toBe(0);
+    expect(story.rows.find(({ run }) => run.controlId === 'idempotent')?.amount).toBe(0);
     expect(story.help).toMatch(/idempoten/i);
   });
 

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { openReplays, tellStory } from '#runs/stories/draftStory.ts';
 import { helps } from '#runs/stories/effects.ts';
 import { type HarmFindings, investigate } from '#runs/stories/findings.ts';
+import { draftWithTable } from '../../support/storyTable.ts';
 import { requestLink } from './support.ts';
 
 function find(keys: string, outcomeId?: string) {
@@ -34,7 +35,8 @@ test('a claim timeout is needed as well as a restart or a second app, and is no 
   });
   const { findings, story } = find(ONLY_APP, 'forgotten');
   expect((findings as HarmFindings).failure!.cures.find(helps)).toMatchObject({ horizon: 'repaired' });
-  expect(story.comparison.bars.filter(({ kind, isPartial }) => kind === 'cure' && !isPartial)).toEqual([]);
+  const { cures } = draftWithTable({ ...requestLink(`#/story?s=sandbox-${ONLY_APP}&e=7`), outcomeId: 'forgotten' });
+  expect(cures.map(({ mark }) => mark)).toEqual([undefined]);
   expect([story.chart!.lines.length, story.stoppage]).toEqual([1, expect.any(String)]);
 });
 

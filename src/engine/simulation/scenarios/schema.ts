@@ -120,6 +120,8 @@ function checkAgainstWorld(shaped: ParsedScenario, catalogue: Catalogue): Checke
   if (!teaching.ok) return teaching;
   const names = checkNames(world, shaped.names, parameters.value);
   if (!names.ok) return names;
+  const rows = checkRows(world, shaped.story?.rows);
+  if (!rows.ok) return rows;
   const { start: given, compare, ...rest } = shaped;
   const known = { ...rest, parameters: parameters.value, script: script.value };
   const scenario = given === undefined ? known : { ...known, start: given };
@@ -172,6 +174,17 @@ function checkStart(world: World, start: Json | undefined, parameters: Parameter
   }
   const sentence = world.checkStart(start, parameters);
   return sentence === undefined ? accept(true) : refuse('start', sentence);
+}
+
+/** An author's rows in a story's table. */
+function checkRows(world: World, rows: readonly Parameters[] = []): Checked<true> {
+  for (const [index, row] of rows.entries()) {
+    const where = `story.rows[${index}]`;
+    if (Object.keys(row).length === 0) return refuse(where, `${where} is empty: expected at least one parameter`);
+    const checked = fillParameters(world, row);
+    if (!checked.ok) return refuseWithin(where, `${where}: `, checked.problem);
+  }
+  return accept(true);
 }
 
 /** A name for a process that this run lacks is valid, because a changed setting may bring the process back. */

@@ -26,6 +26,8 @@ export const MAX_TEXT_LENGTHS = {
 export const MAX_STOPS = 20;
 export const MAX_STOP_TARGETS = 4;
 export const MAX_ANSWERS = 8;
+export const MAX_OWN_ROWS = 6;
+export const MAX_REMOVED_ROWS = 20;
 
 /** A run lasts at least a millisecond, so that there is something to show. */
 const MIN_UNTIL_MS = 1;
@@ -165,6 +167,8 @@ const explanation = v.strictObject(
   'expected an object with text, and perhaps stale',
 );
 
+const plainObject = v.custom<{ [key: string]: Json }>(isObject, 'expected an object in braces');
+
 const story = v.strictObject(
   {
     endMs: ms(MIN_UNTIL_MS),
@@ -172,13 +176,13 @@ const story = v.strictObject(
     outcomeId: v.optional(metricId),
     why: v.optional(explanation),
     help: v.optional(explanation),
+    rows: v.optional(list(plainObject, MAX_OWN_ROWS, 'rows')),
+    removedRows: v.optional(list(metricId, MAX_REMOVED_ROWS, 'ids of rows')),
   },
-  'expected an object with endMs, and perhaps outcomeId, why, help and stale',
+  'expected an object with endMs, and perhaps outcomeId, why, help, rows, removedRows and stale',
 );
 
 const expectationFor = (input: unknown) => (hasKey(input, 'figure') ? metricExpectation : invariantExpectation);
-
-const plainObject = v.custom<{ [key: string]: Json }>(isObject, 'expected an object in braces');
 
 const action = v.custom<Command>((input) => hasKey(input, 'do'), 'expected an object with do and its fields');
 

@@ -442,6 +442,10 @@ type EditedStory = {
   readonly why?: Explanation;
   /** In place of the drafted *What helps*. */
   readonly help?: Explanation;
+  /** The author's rows in the table of fixes. Each has the settings that its run starts with. */
+  readonly rows?: readonly Parameters[];
+  /** The ids of the drafted rows that the author has removed. */
+  readonly removedRows?: readonly string[];
 };
 
 /** `name` is the decision point at which the rule is called: `afterFailure`. */

@@ -1,4 +1,5 @@
 import { MAX_LINK_LENGTH } from '#engine/simulation/scenarios/linkFormat.ts';
+import { toMarkdownTable } from '#runs/stories/table/tableText.ts';
 import { getPermanentUrl } from '../../state/absoluteUrl.ts';
 import { getCurrentTitle } from '../../state/catalogues.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
@@ -30,7 +31,9 @@ export function PictureOption({ snapshot, story, runUrl, pictureLink: link, pict
   };
   const saveForReadme = async () => {
     // Copy first: Safari no longer allows it after waiting for the file.
-    const isCopied = await copyText(markdownPicture(story?.headline ?? getCurrentTitle(scenario), name, runUrl));
+    const linkedPicture = markdownPicture(story?.headline ?? getCurrentTitle(scenario), name, runUrl);
+    const table = story?.table && story.table.rows.length > 1 ? `\n\n${toMarkdownTable(story.table)}` : '';
+    const isCopied = await copyText(linkedPicture + table);
     await save();
     setStatus(
       isCopied
@@ -61,7 +64,7 @@ export function PictureOption({ snapshot, story, runUrl, pictureLink: link, pict
       >
         Save
       </Button>
-      <Button disabled={isLoading} onClick={saveForReadme}>
+      <Button disabled={isLoading || story?.isTabulating} onClick={saveForReadme}>
         Markdown
       </Button>
     </ShareOption>

@@ -22,13 +22,17 @@ export function hasSomethingToTell({ isPlayground, scenario }: SessionState): bo
 export const canShareStory = ({ isPlayground, scenario, stops }: SessionState): boolean =>
   isPlayground || scenario.story !== undefined || stops.length > 0;
 
-/** The story's link is there immediately, and its headline once a worker has drafted it. */
+/** The story's link is there immediately, and its headline and its table once a worker has drafted them. */
 export function useSharedStory(snapshot: SessionState, isWanted: boolean): SharedStory | undefined {
   const planned = useMemo(() => (isWanted ? planStory(snapshot) : undefined), [snapshot, isWanted]);
-  const { story, hasFailed = false } = useStory(planned?.request);
+  const { story, table, progress, tableProgress } = useStory(planned?.request);
   const headline = planned?.ownHeadline ?? story?.headline;
-  const isDrafting = planned?.request !== undefined && story === undefined && !hasFailed;
-  return useMemo(() => planned && { ...planned, headline, isDrafting }, [planned, headline, isDrafting]);
+  const isDrafting = headline === undefined && progress !== undefined;
+  const isTabulating = (progress ?? tableProgress) !== undefined;
+  return useMemo(
+    () => planned && { ...planned, headline, isDrafting, table, isTabulating },
+    [planned, headline, isDrafting, table, isTabulating],
+  );
 }
 
 /** Whether pictures and clips have a headline, or are waiting for one. */
@@ -47,6 +51,5 @@ function planStory(snapshot: SessionState) {
   const { scenario, endMicros } = request;
   const endsNow = endMicros === Math.round(snapshot.viewMicros);
   const ending = endsNow ? snapshot : { ...snapshot, scenario, viewMicros: endMicros, stoppedBecause: undefined };
-  const needsDraft = opened.isPlayground && ownHeadline === undefined;
-  return { ...links, ownHeadline, request: needsDraft ? request : undefined, ending };
+  return { ...links, ownHeadline, request: opened.isPlayground ? request : undefined, ending };
 }

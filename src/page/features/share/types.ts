@@ -1,4 +1,5 @@
 import type { SessionState } from '#runs/playback/types.ts';
+import type { FixTable } from '#runs/stories/table/fixTable.ts';
 
 export type SharedStory = {
   /** The fragment that opens the story. */
@@ -9,6 +10,9 @@ export type SharedStory = {
   /** Undefined until the story has been drafted, and if that has failed. */
   readonly headline: string | undefined;
   readonly isDrafting: boolean;
+  /** Only a playground's story has one. */
+  readonly table: FixTable | undefined;
+  readonly isTabulating: boolean;
 };
 
 export type ShareOptionProps = {

@@ -35,7 +35,7 @@ export function StoryFrame(props: Props) {
 
   useLayoutEffect(() => {
     if (screen !== 'steps') text.current!.scrollTop = 0;
-    // There's no next screen, so a clicker scrolls through the bars. An embed takes the focus only from itself.
+    // There's no next screen, so a clicker scrolls through the table. An embed takes the focus only from itself.
     if (screen === 'comparison' && document.hasFocus()) text.current!.focus({ preventScroll: true });
   }, [screen]);
   useHighlight(still.subject);

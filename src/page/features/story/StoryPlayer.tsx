@@ -1,8 +1,10 @@
 import { type MouseEvent, type ReactNode, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import { uncapitalize } from '#common/utils/text.ts';
 import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { autoplayRequest } from '../../state/autoplayRequest.ts';
 import { saveBookmark } from '../../state/bookmarks.ts';
 import { getCurrentTitle } from '../../state/catalogues.ts';
 import { createAddress } from '../../state/links.ts';
@@ -27,6 +29,7 @@ import { AuthorsTexts, Summary, Verdict } from './Summary.tsx';
 import { STORY_STATE_KEY } from './stateKeys.ts';
 import { getStillAt, type TimedStop } from './steps.ts';
 import { tellStory } from './telling.ts';
+import { createVariantLink } from './variantLink.ts';
 
 export type StoryPlayerProps = StoryDraft & {
   readonly opened: OpenedStory;
@@ -100,7 +103,7 @@ function usePlace(hasHistory: boolean) {
 
 /** Plays a story's screens. */
 export function StoryPlayer({ opened, stops, isEmbedded, siteMenu, renderByline, ...draft }: StoryPlayerProps) {
-  const { story, hasFailed, limit } = draft;
+  const { story, table, tableProgress, hasFailed, limit } = draft;
   const { request, view, isPlayground } = opened;
   const { scenario, endMicros } = request;
   const { lang } = scenario;
@@ -130,6 +133,16 @@ export function StoryPlayer({ opened, stops, isEmbedded, siteMenu, renderByline,
   const runHref = useMemo(
     () => createAddress(scenario, { ...view, viewMs: takeOverMs })!,
     [scenario, view, takeOverMs],
+  );
+  const firstFault = story?.firstFault;
+  const breakHref = useMemo(
+    () =>
+      firstFault &&
+      createVariantLink(scenario, view, {
+        script: [...scenario.script, ...firstFault.entries],
+        watchMicros: endMicros,
+      }),
+    [scenario, view, firstFault, endMicros],
   );
 
   function takeOver(event: MouseEvent): void {
@@ -187,6 +200,11 @@ export function StoryPlayer({ opened, stops, isEmbedded, siteMenu, renderByline,
         <Button kind="quiet" onClick={() => goTo(actIndex)}>
           {actLabel}
         </Button>
+      )}
+      {(isLast || isOpening) && breakHref && (
+        <LinkButton kind="quiet" href={breakHref} onClick={autoplayRequest.ask} {...linkProps}>
+          {`Break it: ${uncapitalize(firstFault!.label)}`}
+        </LinkButton>
       )}
       {(isLast || isOpening) && (
         <LinkButton kind={isLast ? 'primary' : 'quiet'} href={runHref} onClick={takeOver} {...linkProps}>
@@ -251,7 +269,7 @@ export function StoryPlayer({ opened, stops, isEmbedded, siteMenu, renderByline,
           </>
         )}
         {shown.kind === 'secondAct' && <SecondActSteps act={act!} atMicros={shown.atMicros} />}
-        {screen === 'comparison' && <Comparison opened={opened} story={story!} linkProps={linkProps} />}
+        {screen === 'comparison' && <Comparison {...{ opened, table, tableProgress, linkProps }} story={story!} />}
       </div>
     </StoryFrame>
   );

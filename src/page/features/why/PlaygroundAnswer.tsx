@@ -36,9 +36,10 @@ export function ScoreAnswer(props: ScoreAnswerProps) {
   const isPast = traced.length === 0 && story !== undefined;
   const steps = isPast ? story.steps : traced;
   const question = isPast ? story.question : score.meter.kind === 'case' ? answer?.question : undefined;
-  // The forecast waits for the story, so that its buttons don't move away under a finger.
   const isDrafting = draft.progress !== undefined;
-  // The story says what a fix has done, and its bars show the other causes.
+  // The forecast waits for the story and its table, so that its buttons don't move away under a finger.
+  const isWaiting = isDrafting || (story && draft.tableProgress) !== undefined;
+  // The story says what a fix has done, and its table shows the other causes.
   const tellsFix = (story?.help ?? story?.failedAttempt) !== undefined;
   const note =
     tellsFix && ['purpose', 'backfired'].includes(score.fixNote?.kind ?? '') ? undefined : score.fixNote?.text;
@@ -62,8 +63,8 @@ export function ScoreAnswer(props: ScoreAnswerProps) {
           <WatchButton request={request} title={score.fact} question={question} steps={steps} />
         </Steps>
       )}
-      {story && <RunSoFar story={story} askedMicros={askedMicros} />}
-      {!isDrafting && <WhatHelps {...props} {...search} failure={story?.failure} />}
+      {story && <RunSoFar {...draft} />}
+      {!isWaiting && <WhatHelps {...props} {...search} failure={story?.failure} />}
     </>
   );
 }
@@ -96,8 +97,8 @@ function CaseHelp(props: ScoreAnswerProps) {
   return (
     <>
       <DraftNote {...draft} />
-      {asked && <RunSoFar story={asked} askedMicros={query.askedMicros} />}
-      <WhatHelps {...props} {...search} failure={asked?.failure} />
+      {asked && <RunSoFar {...draft} />}
+      {!(asked && draft.tableProgress) && <WhatHelps {...props} {...search} failure={asked?.failure} />}
     </>
   );
 }

@@ -6,7 +6,7 @@ import { findWhatHelps, type Help } from '#runs/forks/help/whatHelps.ts';
 import { toPlaygroundRun } from '#runs/forks/playgroundRun.ts';
 import type { Task } from '#runs/forks/task.ts';
 import type { Session } from '#runs/playback/session.ts';
-import type { FixTrial } from '#runs/stories/story.ts';
+import type { RowRun } from '#runs/stories/table/fixTable.ts';
 import { listDareIds } from '../../state/viewLink.ts';
 import { runInSlices } from '../../ui/runInSlices.ts';
 import { getUsualParameters } from '../controls/playgroundMoves.ts';
@@ -29,8 +29,8 @@ function findOpenDare(session: Session) {
   return tracker && index !== undefined ? { tracker, index } : undefined;
 }
 
-/** The dare's step that a fix from the start would undo. */
-export function useUndoneStep({ script }: FixTrial, nowMicros: Micros): MissedStep | undefined {
+/** The dare's step that another past would undo. */
+export function useUndoneStep({ script }: RowRun, nowMicros: Micros): MissedStep | undefined {
   const session = useSessionStore();
   const playground = usePlayground();
   const [step, setStep] = useState<MissedStep>();

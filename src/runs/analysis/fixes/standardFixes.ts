@@ -1,17 +1,13 @@
 import { least } from 'd3-array';
 import type { StandardFix } from '#engine/failures/failure.ts';
 import type { Parameters } from '#engine/simulation/kernel/types.ts';
-import {
-  type FixSetting,
-  getSettingCommands,
-  isSwitch,
-  listOtherSettings,
-} from '#engine/simulation/scenarios/fixRows.ts';
+import { type FixSetting, getSettingCommands, isSwitch } from '#engine/simulation/scenarios/fixRows.ts';
 import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
 import type { Playground } from '#worlds/common/picture/playground.ts';
 import { getPlaygrounds } from '#worlds/registry/setups.ts';
 import { getEffectiveChanges, getParametersBefore, isInForceFrom, toChanges } from './changes.ts';
 import type { Match } from './matches.ts';
+import { listSuitableSettings } from './suitableSettings.ts';
 import type { RunSummary } from './summary.ts';
 
 /** A standard fix, with the settings that it really changes in one run. */
@@ -28,7 +24,7 @@ const findSetup = ({ scenario }: RunSummary): Playground | undefined =>
 
 /**
  * A failure's fixes that weren't in force when the harm began, in the catalogue's order. In a playground, those that
- * have a control come first, with that control's values, because a user can try them.
+ * have a suitable control come first, with that control's values, because a user can try them.
  */
 export function listStandardFixes(
   { fixes = [] }: Match,
@@ -37,7 +33,7 @@ export function listStandardFixes(
   playground = findSetup(run),
 ): readonly ApplicableFix[] {
   const parameters = getParametersBefore(run.scenario, onsetMs);
-  const settings = playground ? listOtherSettings(playground.fixes, run.world, parameters) : [];
+  const settings = playground ? listSuitableSettings({ ...run, playground }, parameters) : [];
   const applicable: ApplicableFix[] = [];
   for (const fix of fixes.flatMap((candidate) => candidate || [])) {
     const unused = settings.filter((setting) => !applicable.some((other) => other.setting === setting));

@@ -138,13 +138,13 @@ const readJobs = (disk: QueueDisk): Knowledge => ({
 });
 
 const queue: NotesOf<WebApp, 'queue'> = {
-  getPurpose: () => 'It keeps a job for each upload on its disk, until the workers have finished that job.',
+  getPurpose: () => 'It keeps a job for each upload on its disk, until the worker pool has finished that job.',
   readMemory: readJobs,
   readDisk: readJobs,
   describeNow: (data, context) => [
     countWaitingJobs(data) > 0 ? 'It’s waiting for the workers to take more jobs.' : 'It’s waiting for a new job.',
     data.unacked.length > 0 &&
-      describeTimer(context, 'silence', (when) => `Without a heartbeat, it takes the workers’ jobs back ${when}.`),
+      describeTimer(context, 'silence', (when) => `Without a heartbeat, it takes the worker pool’s jobs back ${when}.`),
   ],
 };
 

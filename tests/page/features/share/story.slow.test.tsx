@@ -126,7 +126,9 @@ it.each([
   await savePicture('Markdown');
   expect(getLastDrawn()).toMatchObject({ headline, viewMicros: endMs * 1_000 });
   expect(getSavedLink()).toMatch(`#/play?${RUN}&t=${endMs}&`);
-  expect(getLastCopied()).toBe(`[![${headline}](sandbox-overload-${endMs}ms.png)](${getUrl()})`);
+  const [linkedPicture, , table] = String(getLastCopied()).split('\n\n');
+  expect(table).toMatch(/^\| As it happened \| \d+ \|/m);
+  expect(linkedPicture).toBe(`[![${headline}](sandbox-overload-${endMs}ms.png)](${getUrl()})`);
 
   await press('Clip', 'GIF');
   await waitFor(() => expect(getLastDrawn().endMicros).toBe(endMs * 1_000));

@@ -43,7 +43,7 @@ test('a long story shows its progress, and stops its worker and its picture at t
   );
   render(<StoryPage query={query} siteMenu={null} renderByline={() => null} />);
   const bar = await screen.findByLabelText<HTMLProgressElement>('Replaying the run');
-  worker.send({ percent: 40 });
+  worker.send({ percent: 40, of: 'story' });
   expect(bar.value).toBe(40);
   await screen.findByLabelText(/^Fast-forwarding/);
   expect(screen.queryByRole('button', { name: 'Stop here' })).toBeNull();
@@ -61,7 +61,7 @@ test('“Why?” shows the progress, and then names the limit', () => {
   const { request } = openDay();
   const Lead = () => <DraftNote {...useStory(request)} />;
   const { container } = render(<Lead />);
-  worker.send({ percent: 70 });
+  worker.send({ percent: 70, of: 'story' });
   expect(container.querySelector('progress')!.value).toBe(70);
   worker.send({ limit: LIMIT });
   expect(container.textContent).toContain('1,000,000 events');
@@ -85,6 +85,6 @@ test('a story with a bet shows its progress while the answer waits for the draft
   render(<StoryPage query={new URLSearchParams(link.split('?')[1])} siteMenu={null} renderByline={() => null} />);
   const answer = await screen.findByRole('button', { name: /Yes/ });
   act(() => answer.click());
-  worker.send({ percent: 40 });
+  worker.send({ percent: 40, of: 'story' });
   expect(screen.getByLabelText<HTMLProgressElement>('Replaying the run').value).toBe(40);
 });

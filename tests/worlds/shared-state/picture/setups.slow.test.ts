@@ -20,7 +20,7 @@ it.each(MOMENTS)('a kill right after the choice of the outbox at %d s harms only
 it('offers the outbox first after a dual write', () => {
   const player = openPlayground('sandbox-outbox').pressAndWait('kill-web-app').wait(1);
   // The web app is still down, so the story is about that unless the meter is asked.
-  expect(askStory(player, 'forgotten').cures[0]!.trial!.script[0]).toMatchObject({
+  expect(askStory(player, 'forgotten').cures[0]!.run.script[0]).toMatchObject({
     parameter: 'publishing',
     value: 'outbox',
   });

@@ -3,10 +3,10 @@ import type { Json } from '../types.ts';
 
 /**
  * Versions of the blob format (JSON, raw deflate, base64url). Version 2 marks fields that Lockstep 1.0.0 doesn't know,
- * version 3 one that 1.4.0 doesn't know, version 4 those that 1.11.0 doesn't know, and version 5 those that 1.12.0
- * doesn't know, so that it asks for an update instead of reporting an unknown key.
+ * version 3 one that 1.4.0 doesn't know, and versions 4, 5 and 6 those that 1.11.0, 1.12.0 and 1.13.0
+ * don't know, so that it asks for an update instead of reporting an unknown key.
  */
-export const BLOB_FORMATS = ['1', '2', '3', '4', '5'] as const;
+export const BLOB_FORMATS = ['1', '2', '3', '4', '5', '6'] as const;
 
 /** Longer remarks need version 4. */
 const MAX_FORMAT_3_REMARK_LENGTH = 300;
@@ -32,7 +32,12 @@ export const needsFormat5 = ({ story, cards }: JsonObject): boolean =>
   (isJsonObject(story) && (story.outcomeId ?? story.why ?? story.help) !== undefined) ||
   listObjects(cards).some(({ run }) => isJsonObject(run) && needsFormat5(run));
 
+export const needsFormat6 = ({ story, cards }: JsonObject): boolean =>
+  (isJsonObject(story) && (story.rows ?? story.removedRows) !== undefined) ||
+  listObjects(cards).some(({ run }) => isJsonObject(run) && needsFormat6(run));
+
 export function getBlobFormat(content: JsonObject): (typeof BLOB_FORMATS)[number] {
+  if (needsFormat6(content)) return '6';
   if (needsFormat5(content)) return '5';
   if (needsFormat4(content)) return '4';
   if (content.finding !== undefined) return '3';

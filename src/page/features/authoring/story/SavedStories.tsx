@@ -82,7 +82,7 @@ function StoryItem({ story: { key, text, title, isDeleted }, opening, mayDraft, 
   const [hasCopied, setHasCopied] = useState(false);
   const opened = useMemo(() => opening && openStory(opening), [opening]);
   const needsDraft = opened?.isPlayground && (isBlank(title) || findOwnHeadline(opened.scenario) === undefined);
-  const draft = useStory(needsDraft && mayDraft ? opened.request : undefined);
+  const draft = useStory(needsDraft && mayDraft ? opened.request : undefined, false);
   const isNamed = mayDraft && (!needsDraft || draft.story !== undefined || draft.hasFailed);
   useEffect(() => {
     if (isNamed) onNamed();

@@ -33,6 +33,7 @@ import { StaleNotice, TextField } from './fields.tsx';
 import { StepFields } from './StepFields.tsx';
 import styles from './StoryEditor.module.css';
 import { ExplanationField, HarmField } from './SummaryFields.tsx';
+import { TableFields } from './TableFields.tsx';
 import { useDraft } from './useDraft.ts';
 
 type Props = {
@@ -73,7 +74,8 @@ function Editor({ opened, original, atMs, onChange, children, ...frame }: Props 
   const { isPlayground } = opened;
   const [{ edits, isByUser }, setState] = useState(() => ({ edits: toEdits(opened, original.stops), isByUser: false }));
   const scenario = useMemo(() => applyEdits(opened, original, edits), [opened, original, edits]);
-  const { request, story, hasFailed, limit, progress } = useDraft(scenario, isPlayground);
+  const draft = useDraft(scenario, isPlayground);
+  const { request, story, hasFailed, limit, progress } = draft;
   const drafted = useMemo(() => story && toDraftedStops(story), [story]);
   const [chosenMicros, setMicros] = useState<Micros>();
   const [firstMicros] = useState(msToMicros(atMs ?? edits.endMs));
@@ -198,6 +200,7 @@ function Editor({ opened, original, atMs, onChange, children, ...frame }: Props 
           drafted={story?.help}
           onChange={(help) => change({ help })}
         />
+        {story && <TableFields {...{ scenario, edits, draft, offerUndo }} onChange={change} />}
         <section>
           <h2 className={styles.label}>Steps</h2>
           {steps.length === 0 && hasSteps && (

@@ -1,5 +1,6 @@
 import { maxOf } from '#common/utils/math.ts';
 import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
 import { UNTITLED, withholdExplanations } from '#engine/simulation/scenarios/authorsText.ts';
 import { findAuthorName } from '#engine/simulation/scenarios/migrations/authorName.ts';
 import { MAX_STOPS } from '#engine/simulation/scenarios/shape.ts';
@@ -28,6 +29,8 @@ export type Edits = {
   readonly outcomeId: string | undefined;
   readonly why?: Explanation | undefined;
   readonly help?: Explanation | undefined;
+  readonly rows: readonly Parameters[];
+  readonly removedRows: readonly string[];
   readonly steps: readonly TimedStop[] | undefined;
   readonly bet: Bet | undefined;
   readonly by: string;
@@ -45,6 +48,8 @@ export function toEdits(opened: OpenedStory, steps: Edits['steps']): Edits {
     outcomeId: story?.outcomeId,
     why: story?.why,
     help: story?.help,
+    rows: story?.rows ?? [],
+    removedRows: story?.removedRows ?? [],
     steps,
     bet: hasQuestion(opened)
       ? { question, answers: isAnswerCurrent(scenario) ? answers : withholdRightAnswer(answers) }
@@ -72,7 +77,7 @@ function cleanAnswers(answers: readonly AnswerOption[]): readonly AnswerOption[]
 
 /** The valid scenario that tells the story. Empty texts are left out. */
 export function applyEdits({ scenario, isPlayground }: OpenedStory, original: OwnSteps, edits: Edits): Scenario {
-  const { steps, bet, endMs, outcomeId } = edits;
+  const { steps, bet, endMs, outcomeId, rows, removedRows } = edits;
   const [why, help] = [edits.why, edits.help].map(cleanExplanation);
   const headline = clean(edits.headline);
   const question = clean(bet?.question);
@@ -87,6 +92,8 @@ export function applyEdits({ scenario, isPlayground }: OpenedStory, original: Ow
       ...(outcomeId && { outcomeId }),
       ...(why && { why }),
       ...(help && { help }),
+      ...(rows.length > 0 && { rows }),
+      ...(removedRows.length > 0 && { removedRows }),
     },
     // Untouched stops keep their conditions.
     stops:

@@ -1,0 +1,130 @@
+import { sort } from 'd3-array';
+import { microsToMs } from '#engine/simulation/kernel/time.ts';
+import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import { type FixSetting, getSettingCommands, getSettingName, isSwitch } from '#engine/simulation/scenarios/fixRows.ts';
+import { formatParameterValue } from '#engine/simulation/scenarios/formatParameter.ts';
+import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import { getEffectiveChanges, toChanges } from '../../analysis/fixes/changes.ts';
+import { listSuitableSettings } from '../../analysis/fixes/suitableSettings.ts';
+import { nameAction, nameActions } from '../actionPhrases.ts';
+import type { Action } from '../actions.ts';
+import { helps, isAimedAt } from '../effects.ts';
+import { type Findings, isFailover } from '../findings.ts';
+import type { Replay, Replays } from '../replays.ts';
+import type { Row } from './fixTable.ts';
+
+/** A row before it has been replayed. It has either `changes` or `omitted` actions. */
+export type RowPlan = Pick<Row, 'id' | 'kind' | 'label'> & {
+  readonly omitted?: readonly Action[];
+  readonly changes?: Parameters;
+  readonly fixId?: string | undefined;
+  readonly setting?: FixSetting | undefined;
+  /** Set if the story has already played it. */
+  readonly replay?: Replay;
+};
+
+type Fix = Omit<RowPlan, 'kind' | 'label'> & { readonly changes: Parameters };
+
+/** With the run as it happened. */
+const MAX_DRAFTED_ROWS = 8;
+const MAX_FIX_ROWS = 4;
+
+/** The rows that we draft, without those that an author has removed, and then the author's own. */
+export function planRows(replays: Replays, findings: Findings): readonly RowPlan[] {
+  const { rows = [], removedRows = [] } = replays.run.scenario.story ?? {};
+  const controls = listControls(replays);
+  const toPlan = (kind: RowPlan['kind'], fix: Fix): RowPlan => ({
+    ...fix,
+    kind,
+    label: nameChanges(replays, fix.changes, fix.setting),
+  });
+  const fixes = listFixes(replays, findings, controls).slice(0, MAX_FIX_ROWS);
+  const omissions = planOmissions(replays, findings, MAX_DRAFTED_ROWS - 1 - fixes.length);
+  const own = rows.map((changes, index) => {
+    const setting = controls.find((control) => isSame(control.changes, changes))?.setting;
+    return toPlan('own', { id: `own:${index}`, changes, setting });
+  });
+  const isRepeated = ({ changes }: RowPlan) => changes !== undefined && rows.some((row) => isSame(row, changes));
+  const drafted = [...omissions, ...fixes.map((fix) => toPlan('fix', fix))];
+  return [
+    { id: 'actual', kind: 'actual', label: 'As it happened', replay: replays.actual },
+    ...drafted.filter((plan) => !removedRows.includes(plan.id) && !isRepeated(plan)),
+    ...own,
+  ];
+}
+
+const isSame = (a: Parameters, b: Parameters): boolean => sortedJson(a) === sortedJson(b);
+
+/** What each control under *Fix it* would change, if its values suit the run. */
+function listControls({ run }: Replays): readonly Fix[] {
+  const { parameters } = run.scenario;
+  return listSuitableSettings(run, parameters).map((setting) => ({
+    id: `fix:${setting.row.id}:${setting.option.id}`,
+    changes: getEffectiveChanges(toChanges(getSettingCommands(setting, parameters)), run),
+    fixId: setting.option.fixIds?.[0],
+    setting,
+  }));
+}
+
+/** The named failure's fixes, those that help first, and then the other controls that are meant for the harm. */
+function listFixes(replays: Replays, findings: Findings, controls: readonly Fix[]): readonly Fix[] {
+  if (findings.kind === 'prevention' || (findings.kind === 'harm' && isFailover(replays, findings))) return [];
+  if (findings.kind === 'survival') return findings.protection ? [{ id: 'unprotected', ...findings.protection }] : [];
+  const { cures = [], untried = [] } = (findings.kind === 'harm' ? findings : findings.damage)?.failure ?? {};
+  const standard = [
+    ...sort(cures, (cure) => !helps(cure)).map(({ fix, replay }) => ({ ...fix, replay })),
+    ...untried,
+  ].map((fix): Fix => ({ ...fix, id: `fix:${fix.id}`, fixId: fix.id }));
+  const harm = findings.kind === 'harm' ? findings.outcome : findings.harms[0]?.outcome;
+  const isNew = ({ changes, fixId }: Fix) =>
+    !standard.some((fix) => fix.fixId === fixId || isSame(fix.changes, changes));
+  const aimed = controls.filter((fix) => harm && isAimedAt(replays, fix.setting!.option, harm) && isNew(fix));
+  return [...standard, ...aimed];
+}
+
+/** The actions that the findings rest on, the most telling first. */
+function listMajorActions(findings: Findings): readonly Action[] {
+  if (findings.kind === 'survival') return findings.faults;
+  const blamed = [...findings.shares.map(({ action }) => action), ...findings.cause.actions];
+  if (findings.kind === 'outage') return blamed;
+  if (findings.kind === 'prevention') return [...findings.fixes, ...blamed];
+  return [...findings.attempts.map(({ action }) => action), ...blamed, ...findings.repairs];
+}
+
+/** One row for each action, as far as there is room. The rest share a row, and so does a cause of several actions. */
+function planOmissions(replays: Replays, findings: Findings, room: number): readonly RowPlan[] {
+  const { actions } = replays;
+  const toPlan = (id: string, omitted: readonly Action[], name = nameActions(replays, omitted)): RowPlan => ({
+    id: `without:${id}`,
+    kind: 'without',
+    label: `Without ${name}`,
+    omitted,
+  });
+  function toSingle(action: Action): RowPlan {
+    const earlierCount = actions.filter(({ atMicros }) => atMicros === action.atMicros).indexOf(action);
+    return toPlan(`${microsToMs(action.atMicros)}:${earlierCount}`, [action], nameAction(replays, action));
+  }
+  const cause = findings.kind === 'survival' || findings.cause.actions.length < 2 ? [] : findings.cause.actions;
+  const together = cause.length > 0 ? [toPlan('cause', cause)] : [];
+  const singleCount = room - together.length;
+  if (actions.length <= singleCount) return [...actions.map(toSingle), ...together];
+  const major = [...new Set(listMajorActions(findings))].slice(0, singleCount - 1);
+  const minor = actions.filter((action) => !major.includes(action) && !cause.includes(action));
+  const rest = minor.length > 1 ? [toPlan('others', minor, `the ${minor.length} other actions`)] : minor.map(toSingle);
+  return [...actions.filter((action) => major.includes(action)).map(toSingle), ...together, ...rest];
+}
+
+/** "Visibility timeout: 5 min". A control gives its name too, because a reader will look for that. */
+function nameChanges({ run }: Replays, changes: Parameters, setting: FixSetting | undefined): string {
+  const parameters = run.world.parameters.filter(({ name }) => name in changes);
+  const values = parameters.map((parameter) => {
+    const { name, label } = parameter;
+    return changes[name] === true ? label : `${label}: ${formatParameterValue(parameter, changes[name]!)}`;
+  });
+  const names = values.join(' + ');
+  if (setting === undefined) return names;
+  const { row, option } = setting;
+  const control = isSwitch(row) && option.id === 'off' ? `${row.label}: off` : getSettingName(setting);
+  if (parameters.every(({ kind }) => kind !== 'number')) return control;
+  return parameters.some(({ label }) => label === row.label) ? names : `${control} (${names})`;
+}

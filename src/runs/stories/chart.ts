@@ -43,7 +43,7 @@ export function drawStoryChart(replays: Replays, findings: ChartedFindings): Cha
     lines.push({ kind: 'withoutFault', label: 'without that', ...measure(calm!) });
   const draw = (cost?: CostLine): Chart => ({
     ...drawChart(replays, outcome, lines, marks, cost),
-    ...(outcome.gauge && { title: `Share of ${outcome.words!.noun}s that fail (total on the right)` }),
+    ...(outcome.gauge && { isShare: true, title: `Share of ${outcome.words!.noun}s that fail (total on the right)` }),
   });
   const counterpart = findCounterpart(replays, findings);
   if (counterpart === undefined) return draw();

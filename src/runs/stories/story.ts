@@ -34,6 +34,8 @@ export type Chart = {
   readonly title: string;
   readonly times: readonly Micros[];
   readonly lines: readonly ChartLine[];
+  /** Set if the lines are shares that fail, in percent. Their figures are still totals. */
+  readonly isShare?: true;
   readonly marks: readonly ChartMark[];
   /** The text alternative. */
   readonly description: string;

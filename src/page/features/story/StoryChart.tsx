@@ -71,15 +71,15 @@ export function StoryChart({ chart }: { readonly chart: Chart }) {
 
 type PlotProps = { readonly chart: Chart; readonly toX: ToPercent; getTone(line: ChartLine): string };
 
-function Lines({ chart: { times, lines }, toX, getTone }: PlotProps) {
-  const max = maxOf([1, ...lines.flatMap(({ values }) => values)]);
+function Lines({ chart: { times, lines, isShare }, toX, getTone }: PlotProps) {
+  const max = maxOf([isShare ? 100 : 1, ...lines.flatMap(({ values }) => values)]);
   const toY = (value: number) => 100 * (1 - value / max);
   const toSteps = (values: readonly number[]) =>
     `M0 ${toY(values[0]!)}${values.map((value, index) => `H${toX(times[index]!)}V${toY(value)}`).join('')}`;
-  // A figure stands at the height of its total or peak, unless a higher one is in the way.
+  // A figure stands at the height of its total, its peak or its last share, unless a higher one is in the way.
   let lowestY = -MIN_FIGURE_DISTANCE;
   const figures = lines
-    .map((each) => ({ each, y: toY(maxOf(each.values)) }))
+    .map((each) => ({ each, y: toY(isShare ? each.values.at(-1)! : maxOf(each.values)) }))
     .sort((a, b) => a.y - b.y)
     .map(({ each, y }, index) => {
       lowestY = Math.min(
@@ -98,6 +98,7 @@ function Lines({ chart: { times, lines }, toX, getTone }: PlotProps) {
           </g>
         ))}
       </svg>
+      {isShare && <span className={styles.top}>100%</span>}
       {figures.map(({ each, y }) => (
         <b key={each.kind} className={styles.figure} data-tone={getTone(each)} style={{ top: `${y}%` }}>
           {keepNumbersAttached(each.figure)}

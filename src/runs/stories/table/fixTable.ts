@@ -26,9 +26,8 @@ export type Row = {
   readonly id: string;
   /** A run `without` some actions, with a drafted `fix`, or with an author's `own` settings. */
   readonly kind: 'actual' | 'without' | 'fix' | 'own';
-  /** It names every setting that the row changes. */
   readonly label: string;
-  /** What a fix does, and what its figures don't show. */
+  /** What a fix does, any of its values that the label lacks, and what its figures don't show. */
   readonly note: string | undefined;
   /** For a drafted fix: its id in the world's catalogue. */
   readonly fixId: string | undefined;

@@ -10,6 +10,7 @@ import { nameAction, nameActions } from '../actionPhrases.ts';
 import type { Action } from '../actions.ts';
 import { helps, isAimedAt } from '../effects.ts';
 import { type Findings, isFailover } from '../findings.ts';
+import { getFixText } from '../help.ts';
 import type { Replay, Replays } from '../replays.ts';
 import type { Row } from './fixTable.ts';
 
@@ -17,6 +18,8 @@ import type { Row } from './fixTable.ts';
 export type RowPlan = Pick<Row, 'id' | 'kind' | 'label'> & {
   readonly omitted?: readonly Action[];
   readonly changes?: Parameters;
+  /** Its settings, if they are too many for the label. */
+  readonly values?: string;
   readonly fixId?: string | undefined;
   readonly setting?: FixSetting | undefined;
   /** Set if the story has already played it. */
@@ -36,7 +39,7 @@ export function planRows(replays: Replays, findings: Findings): readonly RowPlan
   const toPlan = (kind: RowPlan['kind'], fix: Fix): RowPlan => ({
     ...fix,
     kind,
-    label: nameChanges(replays, fix.changes, fix.setting),
+    ...nameFix(replays, fix),
   });
   const fixes = listFixes(replays, findings, controls).slice(0, MAX_FIX_ROWS);
   const omissions = planOmissions(replays, findings, MAX_DRAFTED_ROWS - 1 - fixes.length);
@@ -114,17 +117,21 @@ function planOmissions(replays: Replays, findings: Findings, room: number): read
   return [...actions.filter((action) => major.includes(action)).map(toSingle), ...together, ...rest];
 }
 
-/** "Visibility timeout: 5 min". A control gives its name too, because a reader will look for that. */
-function nameChanges({ run }: Replays, changes: Parameters, setting: FixSetting | undefined): string {
-  const parameters = run.world.parameters.filter(({ name }) => name in changes);
-  const values = parameters.map((parameter) => {
-    const { name, label } = parameter;
-    return changes[name] === true ? label : `${label}: ${formatParameterValue(parameter, changes[name]!)}`;
-  });
-  const names = values.join(' + ');
-  if (setting === undefined) return names;
-  const { row, option } = setting;
-  const control = isSwitch(row) && option.id === 'off' ? `${row.label}: off` : getSettingName(setting);
-  if (parameters.every(({ kind }) => kind !== 'number')) return control;
-  return parameters.some(({ label }) => label === row.label) ? names : `${control} (${names})`;
+/** "Visibility timeout: 5 min". A fix with a name leads with that, because a reader will look for it. */
+function nameFix(replays: Replays, { changes, setting, fixId }: Fix): Pick<RowPlan, 'label' | 'values'> {
+  const parameters = replays.run.world.parameters.filter(({ name }) => name in changes);
+  const values = parameters
+    .map((parameter) => {
+      const { name, label } = parameter;
+      return changes[name] === true ? label : `${label}: ${formatParameterValue(parameter, changes[name]!)}`;
+    })
+    .join(' + ');
+  const control = setting && nameControl(setting);
+  if (control && parameters.every(({ kind }) => kind !== 'number')) return { label: control };
+  const name = control ?? (fixId && getFixText(replays, fixId).name);
+  if (name && parameters.length > 1) return { label: name, values };
+  return { label: control && parameters[0]!.label !== setting!.row.label ? `${control} (${values})` : values };
 }
+
+const nameControl = (setting: FixSetting): string =>
+  isSwitch(setting.row) && setting.option.id === 'off' ? `${setting.row.label}: off` : getSettingName(setting);

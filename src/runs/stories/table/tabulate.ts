@@ -87,7 +87,7 @@ export function tabulate(replays: Replays, findings: Findings, options: Options 
         label: reword(plan.label),
         problem: findProblem(replays, plan),
       })),
-    offers: listOffers(replays).map((offer) => ({ ...offer, name: reword(offer.name) })),
+    offers: listOffers(replays, plans).map((offer) => ({ ...offer, name: reword(offer.name) })),
   };
 }
 
@@ -184,11 +184,13 @@ function findMark(
   return isCured && isClearlySmaller(outcome, difference.amount, difference.other) ? 'better' : undefined;
 }
 
-function describeRow(replays: Replays, { fixId, changes, replay, effect, isStopped }: PlayedRow): string | undefined {
+function describeRow(replays: Replays, row: PlayedRow): string | undefined {
+  const { fixId, changes, values, replay, effect, isStopped } = row;
   const text = fixId === undefined ? undefined : getFixText(replays, fixId);
   const replaced = changes === undefined ? [] : replay.omitted;
   return joinSentences(
     text && `${text.phrase ?? text.name}${text.term ? ` (“${text.term}”)` : ''}.`,
+    values && `${values}.`,
     replaced.length > 0 && `This replaces ${nameActions(replays, replaced)}.`,
     isStopped && 'The work stays stopped.',
     effect?.verdict === 'postponed' && `It only postpones ${nameHarm(effect.evidence.outcome, effect.evidence.other)}.`,
@@ -211,7 +213,7 @@ function toRun(replays: Replays, findings: Findings, { replay, changes, setting 
 }
 
 /** A fix has only the values in which it differs from its setup, so that it leaves an author's other numbers alone. */
-function listOffers(replays: Replays): FixTable['offers'] {
+function listOffers(replays: Replays, plans: readonly RowPlan[]): FixTable['offers'] {
   const { run } = replays;
   const usual = getSetupParameters(run);
   const settings = listOtherSettings(run.playground.fixes, run.world, run.scenario.parameters);
@@ -223,7 +225,8 @@ function listOffers(replays: Replays): FixTable['offers'] {
     // The label of such an option names values that the author is about to change.
     const hasNumbers = !isSwitch(row) && values.some(([, value]) => typeof value === 'number');
     const name = hasNumbers ? getFixText(replays, option.fixIds[0]!).name : getSettingName(setting);
-    return { name, changes: Object.fromEntries(values) };
+    const drafted = hasNumbers ? plans.find(({ fixId }) => fixId === option.fixIds![0]) : undefined;
+    return { name, changes: drafted?.changes ?? Object.fromEntries(values) };
   });
   return offers.filter(({ name }, index) => index === offers.findIndex((other) => other.name === name));
 }

@@ -7,7 +7,7 @@ import type { FixTable } from '#runs/stories/table/fixTable.ts';
 import { toMarkdownTable } from '#runs/stories/table/tableText.ts';
 import { getLoadedWorld } from '../../../state/catalogues.ts';
 import { useCopy } from '../../../ui/CopyButton.tsx';
-import { Button, CloseIcon, IconButton, Select, StatusLine } from '../../../ui/index.ts';
+import { Button, IconButton, Select, StatusLine, TrashIcon } from '../../../ui/index.ts';
 import { ParameterControl } from '../../details/Controls/ParameterControl.tsx';
 import { FixTableView, TableStatus } from '../../story/FixTableView.tsx';
 import type { Edits } from './edits.ts';
@@ -61,7 +61,7 @@ export function TableFields({ scenario, edits: { rows, removedRows }, draft, onC
                   <IconButton
                     size="small"
                     label={`Remove the row ${name}`}
-                    icon={<CloseIcon />}
+                    icon={<TrashIcon />}
                     onClick={() => removeRow(id)}
                   />
                 )}
@@ -90,7 +90,7 @@ export function TableFields({ scenario, edits: { rows, removedRows }, draft, onC
                   <IconButton
                     size="small"
                     label={`Remove ${parameter.label}`}
-                    icon={<CloseIcon />}
+                    icon={<TrashIcon />}
                     onClick={() => changeRow(index, others)}
                   />
                 </div>

@@ -62,12 +62,11 @@ function getRequestFacts(trace: readonly AnyEntry[], untilMicros: Micros): Resul
     } else if (kind === 'requestRejected' || kind === 'requestFailed' || kind === 'requestAbandoned') {
       unserved++;
       if (periods.isOpen(data.route)) continue;
-      const lane = `${ROUTE_NOUNS[data.route]}s`;
       const fact = {
         kind: 'unserved',
         process,
-        lane,
-        label: `${lane} fail`,
+        lane: data.route,
+        label: `${ROUTE_NOUNS[data.route]}s fail`,
         shortLabel: 'fail',
         tone: 'failed',
       } as const;

@@ -6,6 +6,7 @@ import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { getPlaygrounds } from '#worlds/registry/setups.ts';
 import { getWorld } from '#worlds/registry/worlds.ts';
 import { describeFailure } from '../analysis/fixes/diagnose.ts';
+import { withLogReplayEnded } from '../playback/logReplay.ts';
 import { viewingToMicros } from '../playback/playground.ts';
 import { selectPlayground } from '../playback/selectPlayground.ts';
 import { describeAction, listHitKinds } from './actionPhrases.ts';
@@ -114,7 +115,8 @@ function findFirstFault(replays: Replays): Story['firstFault'] {
   );
   if (button === undefined) return undefined;
   const atMs = Math.ceil(microsToMs(endMicros + viewingToMicros(run.scenario, FAULT_DELAY_MS)));
-  const commands = [...(button.prepare?.(view) ?? []), button.command(view)!];
+  const press = [...(button.prepare?.(view) ?? []), button.command(view)!];
+  const commands = withLogReplayEnded(press, run.world, view.parameters);
   return { label: button.label, entries: commands.map((command) => ({ atMs, ...command })) };
 }
 

@@ -133,8 +133,9 @@ function describeResult(replays: Replays, cure: Cure): string {
   if (horizon === 'total' && stillGrows) return `${result}, so it isn’t enough on its own.`;
   if (horizon === 'total') return `${result}${isNormal ? ', which is normal' : ''}.`;
   if (horizon === 'end') return `${result} too. ${describeEnd(replays, evidence)}`;
-  // The same figure in a longer replay is no news.
-  if (evidence.amount === amount) return joinSentences(`${result}.`, describeEndlessWait(replays, cure))!;
+  const isSameLater =
+    evidence.amount === amount && (amount === 0 || evidence.other === replays.measure(outcome, replays.actual).amount);
+  if (isSameLater) return joinSentences(`${result}.`, describeEndlessWait(replays, cure))!;
   return `${result} during this run. ${describeLater(replays, cure)}`;
 }
 

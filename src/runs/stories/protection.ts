@@ -1,6 +1,12 @@
 import { greatest } from 'd3-array';
 import type { Parameters } from '#engine/simulation/kernel/types.ts';
-import { type FixSetting, getSettingCommands, listOptions, readOption } from '#engine/simulation/scenarios/fixRows.ts';
+import {
+  type FixOption,
+  type FixSetting,
+  getSettingCommands,
+  listOptions,
+  readOption,
+} from '#engine/simulation/scenarios/fixRows.ts';
 import { getEffectiveChanges, toChanges } from '../analysis/fixes/changes.ts';
 import { getSeverity, isHarm, isLevel, isTrouble, type MeasuredHarm } from './harms.ts';
 import type { Replay, Replays } from './replays.ts';
@@ -15,13 +21,17 @@ export type Protection = {
   readonly harm: MeasuredHarm;
 };
 
+/** A smaller number, such as half the workers, doesn't take a safeguard away. */
+const isOff = ({ improves, values }: FixOption): boolean =>
+  improves === undefined && Object.values(values).every((value) => typeof value !== 'number' || value === 0);
+
 /** For a run without a harm: the safeguard that has prevented the worst one. */
 export function findProtection(replays: Replays): Protection | undefined {
   const { run } = replays;
   const { parameters } = run.scenario;
   const protections = run.playground.fixes.flatMap((row): Protection | [] => {
     const option = readOption(row, parameters);
-    const none = listOptions(row, run.world, parameters).find(({ improves }) => improves === undefined);
+    const none = listOptions(row, run.world, parameters).find(isOff);
     if (option?.improves === undefined || none === undefined) return [];
     const setting = { row, option: none };
     const changes = getEffectiveChanges(toChanges(getSettingCommands(setting, parameters)), run);

@@ -11,6 +11,7 @@ import { isKind } from '#engine/simulation/kernel/trace.ts';
 import type { Command, Micros, Parameters, TraceEntry, WorldView } from '#engine/simulation/kernel/types.ts';
 import { MAX_ANALYSED_EVENTS } from '#engine/simulation/scenarios/eventLimit.ts';
 import { sortedJson } from '#engine/simulation/scenarios/json.ts';
+import { getReplayOff } from '#engine/simulation/scenarios/logReplay.ts';
 import { toKernelScript } from '#engine/simulation/scenarios/scenario.ts';
 import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import type { Outcome } from '#worlds/common/picture/outcome.ts';
@@ -82,6 +83,7 @@ export class Replays {
   readonly times: readonly Micros[];
   /** What one whole replay costs. */
   readonly cost: number;
+  private wholeBudget = EVENT_BUDGET;
   private budget = EVENT_BUDGET;
   /** All work since the actual run, in events. */
   private work = 0;
@@ -129,6 +131,7 @@ export class Replays {
 
   /** Starts another budget, which may allow the replays that the last one didn't. */
   renewBudget(events: number): void {
+    this.wholeBudget = Math.max(EVENT_BUDGET, events);
     this.budget = events;
     for (const [key, replay] of this.cache) if (replay === undefined) this.cache.delete(key);
   }
@@ -163,15 +166,15 @@ export class Replays {
   /** A fix holds for the whole run, so it replaces the actions that change its settings. It comes at `fixMicros`, unless it `restarts` the run. */
   withFix(changes: Parameters, restarts = false): Replay | undefined {
     const { world, scenario } = this.run;
-    const omitted = this.actions.filter(({ entries }) => entries.some(({ parameter }) => String(parameter) in changes));
+    const isReplaced = ({ parameter }: ScenarioEntry) => String(parameter) in changes;
+    const omitted = this.actions.filter(({ entries }) => entries.some(isReplaced));
+    // Settings that only changed at the same instant stay. Those of one control belong together.
+    const kept = omitted.flatMap(({ row, entries }) => (row ? [] : entries.filter((entry) => !isReplaced(entry))));
     if (restarts || needsRestart(changes, world))
-      return this.tryToPlay(omitted, [], { ...scenario.parameters, ...changes });
+      return this.tryToPlay(omitted, kept, { ...scenario.parameters, ...getReplayOff(scenario, world), ...changes });
     const atMs = microsToMs(this.fixMicros);
     const commands = withLogReplayEnded(toCommands(changes), world, scenario.parameters);
-    return this.tryToPlay(
-      omitted,
-      commands.map((command) => ({ atMs, ...command })),
-    );
+    return this.tryToPlay(omitted, [...commands.map((command) => ({ atMs, ...command })), ...kept]);
   }
 
   /** A replay as a scenario that ends at a moment. */
@@ -303,7 +306,7 @@ export class Replays {
   ): Result | undefined {
     const { world, scenario } = this.run;
     // A run without its fix can have far more events, as in a retry storm.
-    const simulation = this.simulate(snapshot.eventCount + Math.max(2 * this.cost, EVENT_BUDGET / 4), parameters);
+    const simulation = this.simulate(snapshot.eventCount + Math.max(2 * this.cost, this.wholeBudget / 4), parameters);
     const ahead = toKernelScript({ ...scenario, script }, world).filter(({ atMicros }) => atMicros >= fromMicros);
     simulation.restore({ ...snapshot, scriptIndex: 0 }, ahead);
     try {

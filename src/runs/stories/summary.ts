@@ -192,7 +192,7 @@ function summarizeSurvival(replays: Replays, findings: SurvivalFindings): Summar
         ? { headline: NO_HARM_IN_PART, emphasis: NO_HARM_IN_PART }
         : { headline: 'Nothing went wrong in this run.', emphasis: 'Nothing went wrong' }),
       detail: joinSentences(`It had ${done}.`, warning),
-      why: describeProtection(findings) ?? joinSentences('No fault tested the system.', describeHeadroom(replays)),
+      why: describeProtection(findings) ?? describeHeadroom(replays, findings),
     };
   const why = stoppage
     ? explainStoppage(stoppage, findings.recovery)
@@ -208,5 +208,5 @@ function summarizeSurvival(replays: Replays, findings: SurvivalFindings): Summar
   }
   const emphasis = harmAhead || stoppage ? 'the system has coped so far' : 'the system kept working';
   const headline = writeHeadline(replays, faults, 'but', emphasis);
-  return { headline, emphasis, detail: warning, why: why ?? describeHeadroom(replays) };
+  return { headline, emphasis, detail: warning, why: why ?? describeHeadroom(replays, findings) };
 }

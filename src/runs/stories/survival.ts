@@ -3,6 +3,7 @@ import { capitalize } from '#common/utils/text.ts';
 import { areConnected } from '#engine/simulation/kernel/network.ts';
 import { getProcesses } from '#engine/simulation/kernel/processLookup.ts';
 import type { WorldView } from '#engine/simulation/kernel/types.ts';
+import { isIncompleteReplay } from '#engine/simulation/log-evidence/incompleteReplay.ts';
 import { withDisplayNames } from '#engine/simulation/scenarios/names.ts';
 import { findLeader, findTarget, nameSetting } from './actionPhrases.ts';
 import type { Action } from './actions.ts';
@@ -40,10 +41,11 @@ export function describeProtection({ protection }: SurvivalFindings): string | u
 }
 
 /** How far the backlog or the wait rose in a run in which it stayed normal. */
-export function describeHeadroom(replays: Replays): string | undefined {
+export function describeHeadroom(replays: Replays, { harmAhead, stoppage }: SurvivalFindings): string | undefined {
+  if (harmAhead || stoppage || isIncompleteReplay(replays.run.scenario)) return undefined;
   const level = replays.run.playground.outcomes.find((outcome) => isHarm(outcome) && isLevel(outcome));
   const amount = level && replays.measure(level, replays.actual).amount;
-  return amount ? `It had enough capacity for its load, so ${tellHarm(level, amount, true)}.` : undefined;
+  return amount ? `The system had enough capacity for its load, so ${tellHarm(level, amount, true)}.` : undefined;
 }
 
 function findReason(replays: Replays, findings: SurvivalFindings, fault: Action): Reason | undefined {

@@ -7,6 +7,7 @@ import { toMarkdownTable } from '#runs/stories/table/tableText.ts';
 import { tabulate } from '#runs/stories/table/tabulate.ts';
 import { catalogue } from '#worlds/registry/library.ts';
 import invoices from '../../cases/invoices.json';
+import { draftWithTable } from '../../support/storyTable.ts';
 import { requestLink, requestRandomRun } from './support.ts';
 
 const check = (story: object, rest = {}) =>
@@ -98,6 +99,20 @@ it('names the rows that its budget doesn’t allow, and keeps those that the sto
   const { rows, skipped } = tabulateRequest({ ...request, scenario }, 0);
   expect(skipped.map(({ id }) => id)).toContain('own:0');
   expect(rows.map(({ id }) => id)).toEqual(expect.arrayContaining(['actual', 'fix:backoff']));
+});
+
+it('keeps a fault that came at the same instant as a setting which a row replaces', () => {
+  const request = requestLink(
+    '#/story?s=sandbox-slow-store&do=set:dependencyMs=4000@9000,set:workers=6@9000&t=20000&e=7',
+  );
+  const scenario = { ...request.scenario, story: { endMs: 20_000, rows: [{ workers: 8 }] } };
+  const { run } = tabulateRequest({ ...request, scenario }).rows.at(-1)!;
+  expect(run).toMatchObject({ parameters: { workers: 8 }, script: [{ parameter: 'dependencyMs', value: 4_000 }] });
+});
+
+it('doesn’t mark a harm as better if it’s only postponed within the story', () => {
+  const { rows } = draftWithTable(requestLink('#/story?s=sandbox-retries&r=3&do=outage@9000.001&e=7'));
+  expect(rows.find(({ fixId }) => fixId === 'backoff')).toMatchObject({ amount: 0, mark: undefined });
 });
 
 it('drafts at most eight rows, and groups the minor actions', () => {

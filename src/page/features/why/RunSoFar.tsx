@@ -45,6 +45,7 @@ function WatchRow({ run, children }: { readonly run: RowRun; readonly children: 
   const session = useSessionStore();
   if (run.parameters) {
     const href = createVariantLink(session.getState().scenario, { panel: PLAYGROUND_PANEL_ID }, run);
+    if (href === undefined) return children;
     return (
       <a href={href} onClick={autoplayRequest.ask} data-watch="">
         {children}

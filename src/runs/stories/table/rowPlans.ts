@@ -94,7 +94,7 @@ function listMajorActions(findings: Findings): readonly Action[] {
   return [...findings.attempts.map(({ action }) => action), ...blamed, ...findings.repairs];
 }
 
-/** One row for each action, as far as there is room. The rest share a row, and so does a cause of several actions. */
+/** One row for each action, as far as there is room. The rest share a row, and so do actions that stand in for each other. */
 function planOmissions(replays: Replays, findings: Findings, room: number): readonly RowPlan[] {
   const { actions } = replays;
   const toPlan = (id: string, omitted: readonly Action[], name = nameActions(replays, omitted)): RowPlan => ({
@@ -108,11 +108,14 @@ function planOmissions(replays: Replays, findings: Findings, room: number): read
     return toPlan(`${microsToMs(action.atMicros)}:${earlierCount}`, [action], nameAction(replays, action));
   }
   const cause = findings.kind === 'survival' || findings.cause.actions.length < 2 ? [] : findings.cause.actions;
-  const together = cause.length > 0 ? [toPlan('cause', cause)] : [];
+  const fixes = findings.kind === 'prevention' && findings.fixes.length > 1 ? findings.fixes : [];
+  const together = Object.entries({ cause, fixes }).flatMap(([id, group]) =>
+    group.length > 0 ? toPlan(id, group) : [],
+  );
   const singleCount = room - together.length;
   if (actions.length <= singleCount) return [...actions.map(toSingle), ...together];
   const major = [...new Set(listMajorActions(findings))].slice(0, singleCount - 1);
-  const minor = actions.filter((action) => !major.includes(action) && !cause.includes(action));
+  const minor = actions.filter((action) => ![...major, ...cause, ...fixes].includes(action));
   const rest = minor.length > 1 ? [toPlan('others', minor, `the ${minor.length} other actions`)] : minor.map(toSingle);
   return [...actions.filter((action) => major.includes(action)).map(toSingle), ...together, ...rest];
 }

@@ -1,5 +1,6 @@
 import { greatest } from 'd3-array';
 import { maxOf } from '#common/utils/math.ts';
+import { formatList } from '#common/utils/text.ts';
 import {
   getSettingCommands,
   getSettingName,
@@ -8,13 +9,13 @@ import {
 } from '#engine/simulation/scenarios/fixRows.ts';
 import { checkChange } from '#engine/simulation/scenarios/scriptValidation.ts';
 import { applyTerms } from '#engine/simulation/scenarios/terms.ts';
+import type { ParameterDescription } from '#engine/simulation/scenarios/types.ts';
 import { formatOutcome, type Outcome } from '#worlds/common/picture/outcome.ts';
 import { toChanges, withChanges } from '../../analysis/fixes/changes.ts';
 import { getSetupParameters } from '../../analysis/fixes/suitableSettings.ts';
 import { type Difference, type FixAims, isClearlySmaller } from '../../forks/comparison.ts';
 import { viewingToMicros } from '../../playback/playground.ts';
 import { WEIGHTS } from '../../playback/scoreboard.ts';
-import { nameActions } from '../actionPhrases.ts';
 import { compareReplays, type FixEffect, type FixPair, helps, isPartial, judgeFix } from '../effects.ts';
 import { describeEndlessWait, getFigureTitle, joinSentences, nameHarm } from '../figurePhrases.ts';
 import type { Findings } from '../findings.ts';
@@ -180,22 +181,33 @@ function findMark(
   if (difference.verdict === 'worsened') return 'worse';
   if (effect?.evidence.outcome !== outcome) return helps(difference) ? 'better' : undefined;
   // The story's own harm has been followed beyond the story's end.
-  const isCured = helps(effect) && !isPartial(replays, { ...effect, replay });
+  const isCured = helps(effect) && !effect.paysOffLater && !isPartial(replays, { ...effect, replay });
   return isCured && isClearlySmaller(outcome, difference.amount, difference.other) ? 'better' : undefined;
 }
 
 function describeRow(replays: Replays, row: PlayedRow): string | undefined {
   const { fixId, changes, values, replay, effect, isStopped } = row;
   const text = fixId === undefined ? undefined : getFixText(replays, fixId);
-  const replaced = changes === undefined ? [] : replay.omitted;
+  const isReplaced = ({ name }: ParameterDescription) =>
+    name in (changes ?? {}) &&
+    replay.omitted.some(({ entries }) => entries.some(({ parameter }) => parameter === name));
+  const replaced = replays.run.world.parameters.filter(isReplaced).map(({ label }) => `“${label}”`);
   return joinSentences(
     text && `${text.phrase ?? text.name}${text.term ? ` (“${text.term}”)` : ''}.`,
     values && `${values}.`,
-    replaced.length > 0 && `This replaces ${nameActions(replays, replaced)}.`,
+    replaced.length > 0 && `This replaces the run’s own change of ${formatList(replaced)}.`,
     isStopped && 'The work stays stopped.',
-    effect?.verdict === 'postponed' && `It only postpones ${nameHarm(effect.evidence.outcome, effect.evidence.other)}.`,
+    effect && describeDoubt(effect),
     effect && describeEndlessWait(replays, effect),
   );
+}
+
+/** Why a lower figure has no mark. */
+function describeDoubt({ verdict, paysOffLater, evidence: { outcome, other } }: FixEffect): string | undefined {
+  const harm = nameHarm(outcome, other);
+  if (paysOffLater) return `In this period, it only postpones ${harm}, but it pays off later.`;
+  if (verdict === 'postponed') return `It only postpones ${harm}.`;
+  return verdict === 'moved' ? 'It only moves the problem.' : undefined;
 }
 
 function toRun(replays: Replays, findings: Findings, { replay, changes, setting }: PlayedRow): RowRun {
@@ -221,7 +233,9 @@ function listOffers(replays: Replays, plans: readonly RowPlan[]): FixTable['offe
     const { row, option } = setting;
     const all = Object.entries(toChanges(getSettingCommands(setting, run.scenario.parameters)));
     const values = all.filter(([name, value]) => typeof value !== 'number' || value !== usual[name]);
-    if (option.fixIds === undefined || values.length === 0) return [];
+    // A name such as “Twice the workers” is true only of the setup's numbers.
+    const isCapacity = run.world.parameters.some(({ name, role }) => role === 'capacity' && name in option.values);
+    if (option.fixIds === undefined || values.length === 0 || isCapacity) return [];
     // The label of such an option names values that the author is about to change.
     const hasNumbers = !isSwitch(row) && values.some(([, value]) => typeof value === 'number');
     const name = hasNumbers ? getFixText(replays, option.fixIds[0]!).name : getSettingName(setting);

@@ -5,7 +5,7 @@ import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import { DAY_MS } from '#engine/simulation/scenarios/commands.ts';
 import { describeEventLimit } from '#engine/simulation/scenarios/eventLimit.ts';
-import { MAX_STOP_TARGETS, MAX_STOPS, MAX_TEXT_LENGTHS } from '#engine/simulation/scenarios/shape.ts';
+import { MAX_OWN_ROWS, MAX_STOP_TARGETS, MAX_STOPS, MAX_TEXT_LENGTHS } from '#engine/simulation/scenarios/shape.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { Button, NumberField, PlusIcon } from '../../../ui/index.ts';
 import { useUndo } from '../../../ui/useUndo.tsx';
@@ -118,6 +118,12 @@ function Editor({ opened, original, atMs, onChange, children, ...frame }: Props 
     changeStep(step, undefined);
     offerUndo(`The step at ${formatMoment(getStopMicros(step))} is deleted.`, () => changeStep(undefined, step));
   }
+  function deleteRow(index: number): void {
+    const row = edits.rows[index]!;
+    change({ rows: edits.rows.toSpliced(index, 1) });
+    const restore = (later: Edits) => ({ ...later, rows: later.rows.toSpliced(index, 0, row).slice(0, MAX_OWN_ROWS) });
+    offerUndo('The row is deleted.', () => update(restore));
+  }
   function deleteBet(): void {
     change({ bet: undefined });
     offerUndo('The bet is deleted.', () => change({ bet }));
@@ -200,7 +206,7 @@ function Editor({ opened, original, atMs, onChange, children, ...frame }: Props 
           drafted={story?.help}
           onChange={(help) => change({ help })}
         />
-        {story && <TableFields {...{ scenario, edits, draft, offerUndo }} onChange={change} />}
+        {story && <TableFields {...{ scenario, edits, draft }} onChange={change} onDeleteRow={deleteRow} />}
         <section>
           <h2 className={styles.label}>Steps</h2>
           {steps.length === 0 && hasSteps && (

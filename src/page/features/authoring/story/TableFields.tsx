@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import type { Parameters } from '#engine/simulation/kernel/types.ts';
+import { getOfferedParameters } from '#engine/simulation/scenarios/services.ts';
 import { MAX_OWN_ROWS, MAX_REMOVED_ROWS } from '#engine/simulation/scenarios/shape.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { withTerms } from '#engine/simulation/scenarios/worldTerms.ts';
@@ -22,16 +23,16 @@ type Props = {
   readonly edits: RowEdits;
   readonly draft: EditorDraft;
   readonly onChange: (changes: Partial<RowEdits>) => void;
-  readonly offerUndo: (message: string, undo: () => void) => void;
+  readonly onDeleteRow: (index: number) => void;
 };
 
 /** The table of fixes, from which an author can remove our rows, and to which they can add their own. */
-export function TableFields({ scenario, edits: { rows, removedRows }, draft, onChange, offerUndo }: Props) {
+export function TableFields({ scenario, edits: { rows, removedRows }, draft, onChange, onDeleteRow }: Props) {
   const { table, tableProgress, isTableOutdated } = draft;
   const { status, copy } = useCopy();
-  const { parameters } = withTerms(getLoadedWorld(scenario.world)!, scenario);
+  const world = withTerms(getLoadedWorld(scenario.world)!, scenario);
   // A setting starts at its present value, and a switch at its other one.
-  const settings = parameters
+  const settings = getOfferedParameters(world, scenario)
     .filter(({ role, kind }) => role !== 'given' && kind !== 'numbers')
     .map(({ name, label, kind, group }): Choice => {
       const value = scenario.parameters[name]!;
@@ -40,9 +41,8 @@ export function TableFields({ scenario, edits: { rows, removedRows }, draft, onC
   const choices = [...(table?.offers ?? []).map((offer) => ({ ...offer, group: 'Fixes' })), ...settings];
 
   function changeRow(index: number, row: Parameters): void {
-    if (Object.keys(row).length > 0) return onChange({ rows: rows.with(index, row) });
-    onChange({ rows: rows.toSpliced(index, 1) });
-    offerUndo('The row is deleted.', () => onChange({ rows }));
+    if (Object.keys(row).length > 0) onChange({ rows: rows.with(index, row) });
+    else onDeleteRow(index);
   }
   const removeRow = (id: string) =>
     onChange({ removedRows: [...new Set([...removedRows, id])].slice(-MAX_REMOVED_ROWS) });
@@ -70,11 +70,11 @@ export function TableFields({ scenario, edits: { rows, removedRows }, draft, onC
           />
         </div>
       )}
-      {table === undefined && !draft.progress && <TableStatus tableProgress={tableProgress} />}
+      {(tableProgress || !(table || draft.progress)) && <TableStatus tableProgress={tableProgress} />}
       {rows.map((row, index) => (
         <fieldset key={index} className={styles.ownRow}>
           <legend className={styles.label}>{`Your row ${index + 1}`}</legend>
-          {parameters
+          {world.parameters
             .filter(({ name }) => name in row)
             .map((parameter) => {
               const { [parameter.name]: value, ...others } = row;

@@ -233,6 +233,9 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   share: ['page/features/share/ShareDialog.tsx'],
   // The steps, the notes and a program's page share these, and none of them should load the others.
   'csharp-names': ['runs/grader/programs/csharpNames.ts', 'page/features/lessons/planContext.ts'],
+  // The story's editor asks for names too, and must not load the panels for that.
+  'name-fields': ['page/features/authoring/NameFields.tsx'],
+  'incident-form': ['page/features/authoring/incident/'],
   'story-editor': ['page/features/authoring/story/EditorPage.tsx', 'page/features/authoring/story/EditorDialog.tsx'],
   lessons: ['page/features/player/lessonComponents.ts', 'page/features/authoring/lessons/'],
   ...Object.fromEntries(WORLD_IDS.map((id) => [`lesson-${id}`, [toWorldPath(id, 'teaching/workshop.ts')]])),

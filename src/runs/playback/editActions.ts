@@ -15,6 +15,7 @@ import {
   withEntriesDisabled,
   withEntriesReplaced,
   withEntryEnabled,
+  withStartParameter,
   withTriedMove,
 } from './editableScenario.ts';
 import { describeMissedCommand, getMissedCommands, isIssuedByEntry } from './folds.ts';
@@ -34,6 +35,7 @@ type EditActions = Pick<
   | 'perform'
   | 'performAll'
   | 'setParameter'
+  | 'setStartParameter'
   | 'setSeed'
   | 'setRule'
   | 'write'
@@ -205,6 +207,13 @@ export function createEditActions(core: SessionCore): EditActions {
       restartWith(withParameter(withoutLogReplay, name, value));
     },
 
+    setStartParameter(name, value) {
+      const next = withStartParameter(recording.current, name, value);
+      if (!validate(next.scenario)) return;
+      applyEdit(next);
+      core.seek({ toMicros: recording.openingMicros }, { previousRun: undefined, notice: undefined });
+    },
+
     setSeed(seed) {
       const { scenario } = recording.current;
       if (seed !== scenario.seed) restartWith(withSeed(scenario, seed));
@@ -267,7 +276,7 @@ export function createEditActions(core: SessionCore): EditActions {
 
     replaceEntries(indexes, entries) {
       const { current } = recording;
-      const replaced = current.scenario.script[indexes[0]!];
+      const replaced = indexes.length === 0 ? entries[0] : current.scenario.script[indexes[0]!];
       if (replaced === undefined) return;
       const lastMs = Math.max(...entries.map(({ atMs, forMs = 0 }) => atMs + Number(forMs)));
       const scenario = { ...current.scenario, untilMs: getEndMsAfterAction(msToMicros(lastMs)) };

@@ -1,5 +1,6 @@
 import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
-import type { Command, Micros } from '#engine/simulation/kernel/types.ts';
+import type { Command, Json, Micros } from '#engine/simulation/kernel/types.ts';
+import { EMPTY_STORY } from '#engine/simulation/scenarios/authorsText.ts';
 import { sortedJson } from '#engine/simulation/scenarios/json.ts';
 import type { TriedMove } from '#engine/simulation/scenarios/linkFormat.ts';
 import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
@@ -125,16 +126,30 @@ export function withEntryEnabled(state: EditableScenario, place: number): Editab
   return fromAllEntries(state, all.with(place, { ...all[place]!, isOn: true }));
 }
 
-/** Replaces the script entries with these indexes. The new entries inherit the first one's `own` flag. */
+/** Changes a number of the normal day, which only a story has. The entries that bring the old number back follow. */
+export function withStartParameter(state: EditableScenario, name: string, value: Json): EditableScenario {
+  const { scenario } = state;
+  const all = getAllEntries(state);
+  const changes = all.filter(({ entry }) => entry.do === 'set' && entry.parameter === name);
+  const returns = changes.slice(1).filter(({ entry }) => entry.value === scenario.parameters[name]);
+  const parameters = { ...scenario.parameters, [name]: value };
+  return fromAllEntries(
+    { ...state, scenario: { ...scenario, parameters, story: scenario.story ?? EMPTY_STORY }, tried: undefined },
+    all.map((item) => (returns.includes(item) ? { ...item, entry: { ...item.entry, value } } : item)),
+  );
+}
+
+/** Replaces the script entries with these indexes, whose `own` flag the new ones inherit. Without any, it adds the user's. */
 export function withEntriesReplaced(
   state: EditableScenario,
   indexes: readonly number[],
   entries: readonly ScenarioEntry[],
 ): EditableScenario {
   const removed = indexes.map((index) => state.scenario.script[index]!);
-  const added = entries.map((entry): Entry => ({ entry, own: state.own[indexes[0]!]!, isOn: true }));
+  const added = entries.map((entry): Entry => ({ entry, own: state.own[indexes[0]!] ?? true, isOn: true }));
   const all = getAllEntries(state)
     .flatMap((item) => (item.entry === removed[0] ? added : removed.includes(item.entry) ? [] : item))
+    .concat(removed.length === 0 ? added : [])
     .sort((a, b) => a.entry.atMs - b.entry.atMs);
   const firstMs = Math.min(...[...removed, ...entries].map(({ atMs }) => atMs));
   return {

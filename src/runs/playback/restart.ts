@@ -24,13 +24,18 @@ export const RESTART_AT_SHARE = 0.9;
 
 type RunState = Pick<SessionState, 'world' | 'scenario' | 'frame' | 'viewMicros'>;
 
-/** Restarts the run if it has crossed a threshold, and returns whether it did. Undo returns to the old run. */
+/** Restarts or pauses the run if it has crossed a threshold, and returns whether it did. Undo returns to the old run. */
 export function restartIfDue(core: SessionCore): boolean {
   const { recording, playhead, undoStack, state } = core;
   const crossed = countCrossedThresholds(state);
   // A run that Undo or a link opens beyond a threshold goes on until the next one.
   core.initiallyCrossedThresholds ??= crossed;
   if (crossed <= core.initiallyCrossedThresholds) return false;
+  if (state.neverRestarts) {
+    core.initiallyCrossedThresholds = crossed;
+    core.store.setState({ playing: false });
+    return true;
+  }
   const { opened, current } = recording;
   const { undone } = undoStack.withStep({ state: current, atMicros: playhead.micros, opened });
   const previousRestart = undone.slice(0, -1).findLastIndex((step) => step.opened !== undefined);

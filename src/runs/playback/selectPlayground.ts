@@ -10,11 +10,21 @@ const playgroundsByStart = new Map<string, Playground>();
 /** The page asks on every frame. */
 const playgroundsByScenario = new WeakMap<Scenario, Playground>();
 
+/** A limit has this much room to spare, so a story about an unchanged set-up has the set-up's limits. */
+const MIN_LIMIT_FACTOR = 1.1;
+
+/**
+ * Whether the run's starting parameters are its normal day. A set-up restarts with the user's sliders as its parameters,
+ * and those must not become the norm. A restart drops the story.
+ */
+const hasOwnNorm = (scenario: Scenario): boolean => !isPlaygroundPreset(scenario) || scenario.story !== undefined;
+
 /** Which of a world's playgrounds a run has, with outcomes that fit the parameters that it starts with. */
 export function selectPlayground(playgrounds: readonly Playground[], scenario: Scenario): Playground {
   const known = playgroundsByScenario.get(scenario);
   if (known !== undefined) return known;
-  const key = sortedJson([scenario.world, isPlaygroundPreset(scenario) && scenario.preset!, scenario.parameters]);
+  const setup = isPlaygroundPreset(scenario) && scenario.preset!;
+  const key = sortedJson([scenario.world, setup, hasOwnNorm(scenario), scenario.parameters]);
   const playground = playgroundsByStart.get(key) ?? createPlayground(playgrounds, scenario);
   playgroundsByStart.set(key, playground);
   playgroundsByScenario.set(scenario, playground);
@@ -30,12 +40,12 @@ function createPlayground(playgrounds: readonly Playground[], scenario: Scenario
   const outcomes = playground.outcomes
     .filter(({ appliesTo }) => appliesTo?.(parameters) ?? true)
     .map((outcome) => ({ ...outcome, ...outcome.adapt?.(parameters) }))
-    // A set-up restarts with the user's sliders as its parameters, and those must not become the norm.
-    .map((outcome) => (isSetup ? outcome : withScaledLimit(outcome, parameters)));
+    .map((outcome) => (hasOwnNorm(scenario) ? withScaledLimit(outcome, parameters) : outcome));
   return { ...playground, outcomes };
 }
 
 function withScaledLimit(outcome: Outcome, parameters: Parameters): Outcome {
   const { limit = 0, getLimit } = outcome;
-  return getLimit ? { ...outcome, limit: Math.max(limit, getLimit(parameters)) } : outcome;
+  const scaled = getLimit?.(parameters) ?? 0;
+  return scaled > limit * MIN_LIMIT_FACTOR ? { ...outcome, limit: scaled } : outcome;
 }

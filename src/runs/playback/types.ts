@@ -177,6 +177,8 @@ export type SessionState = {
   readonly tried?: TriedMove | undefined;
   /** If true, the user's faults leave the script's later ones in place even in a library scenario (`takeover.ts`). */
   readonly keepsScript: boolean;
+  /** If true, a playground pauses instead of restarting, because a restart drops its actions. */
+  readonly neverRestarts?: boolean;
 };
 
 /**
@@ -237,6 +239,8 @@ export type SessionActions = {
   toggleArmed(button: PlaygroundButton, actor?: string): void;
   /** At frontier 0 it changes `parameters`; later it is a `set` entry. Call it once, at the end of a drag. */
   setParameter(name: string, value: Json): void;
+  /** Changes a number of the story's normal day, and starts the run again with the same actions. */
+  setStartParameter(name: string, value: Json): void;
   setSeed(seed: number): void;
   /**
    * Replaces the rule's recorded decisions and stays at the same time. If the code differs, the previous run is saved
@@ -251,7 +255,7 @@ export type SessionActions = {
   removeEntry(index: number, ...later: number[]): void;
   /** Re-enables a disabled entry at its old position. */
   enableEntry(place: number, ...later: number[]): void;
-  /** Replaces script entries as one undo step, and extends the run to show the new ones. It stays at the same time. */
+  /** Replaces or adds script entries as one undo step, and extends the run to show the new ones. It stays at the same time. */
   replaceEntries(indexes: readonly number[], entries: Scenario['script']): void;
   /** Switches to another script as one undo step, and seeks to `toMicros`. It has a fix at `triedMicros`, if that's given. */
   tryScript(script: Scenario['script'], triedMicros: Micros | undefined, toMicros: Micros): void;

@@ -3,6 +3,9 @@ import type { Explanation, Scenario, Stop } from './types.ts';
 /** The title of a run that has neither a preset nor its author's headline. */
 export const UNTITLED = 'Untitled story';
 
+/** A story without words. It's stale, so it ends wherever its author leaves the playground. */
+export const EMPTY_STORY = { endMs: 1, stale: true } as const;
+
 /** A story's headline may no longer be true once its run has changed. */
 export const getTitle = ({ title, story }: Scenario, preset?: Scenario): string =>
   story?.stale ? (preset?.title ?? UNTITLED) : title;

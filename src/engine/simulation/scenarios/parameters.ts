@@ -89,7 +89,7 @@ export function checkParameter(
   }
 }
 
-type NumberParameter = Extract<ParameterDescription, { kind: 'number' }>;
+export type NumberParameter = Extract<ParameterDescription, { kind: 'number' }>;
 
 export const isDuration = (description: ParameterDescription): description is NumberParameter & { unit: 'ms' } =>
   description.kind === 'number' && description.unit === 'ms';

@@ -1,4 +1,4 @@
-import type { Address, CommandOf, ParamName, WorldTypes, WorldView } from '../kernel/types.ts';
+import type { Address, CommandOf, Parameters, ParamName, WorldTypes, WorldView } from '../kernel/types.ts';
 import { cutOffCommand } from './cutOff.ts';
 import { findRulesWithCutPartition, getMendCommands, withRules } from './cutPartition.ts';
 import type { StageAction, World } from './types.ts';
@@ -45,11 +45,20 @@ export type PlaygroundSlider<W extends WorldTypes = WorldTypes, Name extends str
 const isUsed = (world: World, view: WorldView, parameter: string): boolean =>
   world.isParameterUsed?.(parameter, view.parameters) ?? true;
 
-/** The range grows to include the value. Undefined if the slider is hidden. */
-export function readSlider(slider: PlaygroundSlider, world: World, view: WorldView): SliderState | undefined {
+/** The range grows to include the value, and up to twice that of a normal day. Undefined if the slider is hidden. */
+export function readSlider(
+  slider: PlaygroundSlider,
+  world: World,
+  view: WorldView,
+  normalDay?: Parameters,
+): SliderState | undefined {
   const isShown = slider.isShownIfUnused || slider.parameter === undefined || isUsed(world, view, slider.parameter);
   const state = isShown ? slider.read(view) : undefined;
-  return state && { ...state, min: Math.min(state.min, state.value), max: Math.max(state.max, state.value) };
+  if (state === undefined) return undefined;
+  const normal = (normalDay && slider.readSetting?.(normalDay)) ?? state.min;
+  const parameter = world.parameters.find(({ name }) => name === slider.parameter);
+  const highest = normal > state.max && parameter?.kind === 'number' ? Math.min(2 * normal, parameter.max) : normal;
+  return { ...state, min: Math.min(state.min, state.value, normal), max: Math.max(state.max, state.value, highest) };
 }
 
 export function parameterSlider<W extends WorldTypes>(

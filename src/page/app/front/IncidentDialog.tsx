@@ -12,8 +12,8 @@ export default function IncidentDialog({ onClose }: { readonly onClose: () => vo
   return (
     <Dialog title="Tell your incident" size="wide" onClose={onClose}>
       <p>
-        Choose the system that’s most like yours, and break it the way yours broke. We’ll draft the story, and you add
-        your own names and words.
+        Choose the system that’s most like yours. Then enter your numbers, and say what went wrong and when. We’ll draft
+        the story, and you add your own words.
       </p>
       <div className={styles.systems}>
         {incidentStarts.map(({ name, setups }) => (

@@ -1,11 +1,9 @@
+import { EMPTY_STORY } from '#engine/simulation/scenarios/authorsText.ts';
 import { writeLink } from '#engine/simulation/scenarios/link.ts';
 import { WORLD_IDS } from '#worlds/registry/ids.ts';
 import { catalogue, library } from '#worlds/registry/library.ts';
 import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
 import { getPlaygrounds } from '#worlds/registry/setups.ts';
-
-/** A story without words. It's stale, so it ends wherever its author leaves the playground. */
-const EMPTY_STORY = { endMs: 1, stale: true } as const;
 
 /** Each system's setups, with an empty story. Evaluated at build time, so that listing them loads no world. */
 export const incidentStarts = WORLD_IDS.map((world) => ({

@@ -2,10 +2,10 @@ import { useEffect, useRef, useState } from 'react';
 import type { PlaygroundSlider } from '#engine/simulation/scenarios/sliders.ts';
 import { readSlider } from '#engine/simulation/scenarios/sliders.ts';
 import { applyTerms, MAX_NAME_LENGTHS } from '#engine/simulation/scenarios/terms.ts';
-import { getLoadedPreset } from '../../state/catalogues.ts';
 import { useFollowing } from '../../state/liveSession.ts';
 import { cx, Slider } from '../../ui/index.ts';
 import { isShallowEqual, useSession, useSessionStore } from '../session/useSession.ts';
+import { findNormalDay, getUsualParameters } from '../session/usualParameters.ts';
 import { setCutPreview } from '../stage/cutPreviewStore.ts';
 import styles from './Controls.module.css';
 import { moveSlider } from './controls.ts';
@@ -19,15 +19,14 @@ export function BreakSlider({ slider }: { readonly slider: PlaygroundSlider }) {
   const session = useSessionStore();
   // The text can change while the value stays, as "none" does when a link is cut.
   const { state } = useSession(
-    ({ world, frame: { view } }) => {
-      const current = readSlider(slider, world, view);
+    (run) => {
+      const { view } = run.frame;
+      const current = readSlider(slider, run.world, view, findNormalDay(run));
       return { state: current, text: current && slider.format(current.value, view) };
     },
     (a, b) => a.text === b.text && isShallowEqual(a.state ?? {}, b.state ?? {}),
   );
-  const initial = useSession(({ opened }) =>
-    slider.readSetting?.((getLoadedPreset(opened.preset) ?? opened).parameters),
-  );
+  const initial = useSession((run) => slider.readSetting?.(getUsualParameters(run)));
   const world = useSession((state) => state.world);
   const { isFollowing } = useFollowing();
   const [requested, setRequested] = useState<number>();

@@ -16,6 +16,7 @@ import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import { listGestures } from '#runs/forks/gestures.ts';
 import { ChevronDownIcon, cx, MenuButton, Switch, useIsTouchScreen } from '../../ui/index.ts';
 import { useSession, useSessionStore } from '../session/useSession.ts';
+import { findNormalDay } from '../session/usualParameters.ts';
 import styles from './FixControls.module.css';
 import { FixTip } from './FixTip.tsx';
 import { usePlayground } from './usePlayground.ts';
@@ -79,7 +80,7 @@ const describeOption = (option: FixOption) =>
 function FixControl({ row, options, current }: FixControlProps) {
   const session = useSessionStore();
   const world = useSession((state) => state.world);
-  const initial = useSession(({ opened }) => readOption(row, opened.parameters));
+  const initial = useSession((state) => readOption(row, findNormalDay(state) ?? state.opened.parameters));
   const hasSwitch = isSwitch(row) && current !== undefined && !current.isUnlisted;
   const element = useRef<HTMLDivElement>(null);
   const hasJustChosen = useRef(false);

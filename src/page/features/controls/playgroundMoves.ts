@@ -1,22 +1,17 @@
-import type { Command, Parameters } from '#engine/simulation/kernel/types.ts';
+import type { Command } from '#engine/simulation/kernel/types.ts';
 import { sortedJson } from '#engine/simulation/scenarios/json.ts';
-import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { isSameRow, listMoves, MAX_COMBINED_MOVES, type Move } from '#runs/forks/help/moves.ts';
 import type { SessionState } from '#runs/playback/types.ts';
 import type { Playground } from '#worlds/common/picture/playground.ts';
-import { getLoadedPreset } from '../../state/catalogues.ts';
-
-/** The settings to which a repair moves a slider back. A link or a restart may have put the fault into the opened run's. */
-export const getUsualParameters = (opened: Scenario): Parameters =>
-  (getLoadedPreset(opened.preset) ?? opened).parameters;
+import { getUsualParameters } from '../session/usualParameters.ts';
 
 /** The moves that issue exactly these commands, if *What would help* could offer them together at the playhead. */
 export function findMoves(
-  { world, frame, opened }: Pick<SessionState, 'world' | 'frame' | 'opened'>,
+  state: Pick<SessionState, 'world' | 'frame' | 'opened' | 'scenario' | 'isPlayground'>,
   playground: Playground,
   commands: readonly Command[],
 ): readonly Move[] | undefined {
-  const candidates = listMoves({ playground, world }, frame.view, getUsualParameters(opened));
+  const candidates = listMoves({ playground, world: state.world }, state.frame.view, getUsualParameters(state));
   if (commands.length === 0) return undefined;
   // One offer can undo all faults, however many they are.
   const repairs = candidates.filter(({ fault }) => fault !== undefined);

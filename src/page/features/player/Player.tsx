@@ -4,6 +4,7 @@ import type { Session } from '#runs/playback/session.ts';
 import { useLessonPosition, usePlayedCustomLesson } from '../../state/lessonPosition.ts';
 import type { OpenLesson } from '../../state/lessonQuery.ts';
 import { useFollowing } from '../../state/liveSession.ts';
+import { isNewStory } from '../../state/navigation.ts';
 import { startUrlSync, type UrlContext } from '../../state/urlSync.ts';
 import { useAfterPaint } from '../../ui/afterPaint.ts';
 import { lazyComponent, useIsPhone } from '../../ui/index.ts';
@@ -192,8 +193,9 @@ function useUrlSync(session: Session, urlContext: RefObject<UrlContext>, isEnabl
   }, [isEnabled, isFollowing, session, urlContext]);
 }
 
-/** An author's script is the lesson, so the user's faults never replace it. */
+/** An author's script is the lesson, so the user's faults never replace it. No restart replaces an incident's. */
 function useAuthoredScript(session: Session, isEditorOpen: boolean): void {
   const isAuthored = useLessonPosition() !== undefined || isEditorOpen;
-  useEffect(() => session.setState({ keepsScript: isAuthored }), [session, isAuthored]);
+  const neverRestarts = isNewStory();
+  useEffect(() => session.setState({ keepsScript: isAuthored, neverRestarts }), [session, isAuthored, neverRestarts]);
 }

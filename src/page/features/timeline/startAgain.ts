@@ -6,6 +6,7 @@ import { toPlayground } from '#runs/playback/playground.ts';
 import type { Session } from '#runs/playback/session.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
 import { closeRunAnalysis } from '../../state/sidePanel/sidePanel.ts';
+import { findNormalDay } from '../session/usualParameters.ts';
 
 /** Drops everything that the user has done, and returns to the start. Undo brings it back. */
 export function startAgain(session: Session): void {
@@ -24,7 +25,8 @@ export function startAgain(session: Session): void {
   // A fault sweep would give away a run that starts again.
   closeRunAnalysis();
   if (!isPlayground) return open(original, { stageView, selectedSide, showsBoth });
-  const start = isPlaygroundPreset(original) ? withWords(getLoadedPreset(original.preset)!) : original;
+  const base = isPlaygroundPreset(original) ? withWords(getLoadedPreset(original.preset)!) : original;
+  const start = { ...base, parameters: findNormalDay(session.getState()) ?? base.parameters };
   open(toPlayground(start, world, msToMicros(start.opensAtMs ?? 0), start.parameters), { isPlayground, stageView });
   play();
 }

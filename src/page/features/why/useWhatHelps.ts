@@ -9,10 +9,10 @@ import type { Session } from '#runs/playback/session.ts';
 import type { RowRun } from '#runs/stories/table/fixTable.ts';
 import { listDareIds } from '../../state/viewLink.ts';
 import { runInSlices } from '../../ui/runInSlices.ts';
-import { getUsualParameters } from '../controls/playgroundMoves.ts';
 import { usePlayground } from '../controls/usePlayground.ts';
 import { dareTrackers } from '../session/dareTrackers.ts';
 import { useSessionStore } from '../session/useSession.ts';
+import { getUsualParameters } from '../session/usualParameters.ts';
 
 const SLICE_MS = 8;
 
@@ -53,7 +53,7 @@ export function useWhatHelps(topic: Topic, nowMicros: Micros): HelpSearch {
     const state = session.getState();
     const run = toPlaygroundRun(session, playground);
     function* findOffers(): Task<HelpSearch> {
-      const help = yield* findWhatHelps(run, { ...topic, nowMicros, usual: getUsualParameters(state.opened) });
+      const help = yield* findWhatHelps(run, { ...topic, nowMicros, usual: getUsualParameters(state) });
       const dare = findOpenDare(session);
       if (!help || !dare) return { isPending: false, help };
       return { isPending: false, help, missedSteps: yield* findMissedSteps(run, help, dare, nowMicros) };

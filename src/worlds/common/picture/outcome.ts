@@ -19,7 +19,7 @@ export type Outcome<W extends WorldTypes = WorldTypes, MetricId extends string =
   readonly kind: 'done' | 'waiting' | 'refused' | 'failed' | 'wrong' | 'internal';
   /** Set for a level, which is normal below this value. Any other outcome is a total. */
   readonly limit?: number;
-  /** After *Keep playing*, the limit rises to this, because a larger or slower system holds more. */
+  /** After *Keep playing* and in a story, the limit rises to this, because a larger or slower system holds more. */
   getLimit?(parameters: W['params']): number;
   /** Whether a run that starts with these parameters has it. */
   appliesTo?(parameters: W['params']): boolean;

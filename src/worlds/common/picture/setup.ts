@@ -21,6 +21,8 @@ export type Setup<
   matchesSummary(parameters: W['params']): boolean;
   /** Whether *Keep playing* takes it for a scenario with these parameters. The first set-up takes the rest. */
   suits?(parameters: W['params']): boolean;
+  /** The four to seven numeric parameters that describe a user's own system. *Tell your incident* asks for them. */
+  readonly normalDay: readonly Name[];
   readonly buttons: readonly PlaygroundButton<W>[];
   /** A button of *Fix it* that deals with the harm that is left over. It shows only while it has a target. */
   readonly cleanupButton?: PlaygroundButton<W>;

@@ -104,6 +104,19 @@ describe('a field', () => {
     expect(type(open('slow:photo-store;4@7000'), 'Time', text)).toMatchObject({ value: [{ atMs }] });
   });
 
+  it('changes how long a cache restart takes, which needs a duration of at most an hour', () => {
+    const run = open('restartCache:8000@7000', 'web-app');
+    expect(type(run, 'Duration', '2 min')).toEqual({
+      ok: true,
+      value: [{ atMs: 7_000, do: 'restartCache', forMs: 120_000 }],
+    });
+    expect(['', '0', '2 h'].filter((text) => type(run, 'Duration', text).ok)).toEqual([]);
+  });
+
+  it('changes a number that a fix also sets', () => {
+    expect(type(open('set:workers=8@7000'), 'Workers', '12')).toMatchObject({ value: [{ value: 12 }] });
+  });
+
   it('aims a fault and its new end at the process that a role stood for', () => {
     expect(type(open('crash:leader@3000', 'raft'), 'Duration', '500ms')).toMatchObject({
       value: [

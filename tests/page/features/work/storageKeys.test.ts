@@ -10,7 +10,7 @@ const LEFT_OUT = {
   'this device’s settings': 'theme singleKeys codeWidth stack author lessonOrder chosenDare.x',
   'where this browser has been': 'bookmark.x tourProgress.x playedScenarios shifts shifts.finished',
   'one tab’s state':
-    'tabId fileTab fileTab.program steps unload entry.x setup tab.x dare.x ownActions goal projected build.wall withheld.x',
+    'tabId fileTab fileTab.program steps unload entry.x setup tab.x dare.x ownActions goal projected build.wall withheld.x typed.x.x',
   'the start of a text’s keys, which end in code and versions': 'build.x lesson.x story.x',
   'each browser asks before it runs code': 'heldCode',
   'a channel or a file, not a key': 'presenter.x projected.x html',

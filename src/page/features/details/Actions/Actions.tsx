@@ -1,4 +1,3 @@
-import { useMemo } from 'react';
 import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import { viewingToMicros } from '#runs/playback/playground.ts';
 import type { Session } from '#runs/playback/session.ts';
@@ -6,47 +5,31 @@ import { getPlayground } from '../../../state/worldModules.ts';
 import { Button, cx, Panel } from '../../../ui/index.ts';
 import shared from '../../session/parts/shared.module.css';
 import { useFrame, useIsSharedRun, useSession, useSessionStore } from '../../session/useSession.ts';
-import { useLabelledWorld } from '../../timeline/useLabelledWorld.ts';
 import { leaveDetailsOnClick } from '../leaveDetails.ts';
-import styles from './Actions.module.css';
 import { getAvailableActions } from './availableActions.ts';
-import { listRows, type Row } from './rows.ts';
-import { SpanRow } from './SpanRow.tsx';
+import { useRows } from './rows.ts';
+import { SpanRows } from './SpanRow.tsx';
 import { listSpans } from './spans.ts';
 
 /** The Actions panel: the actions so far, which users can edit or untick, and those that are available now. */
 export function Actions() {
   const session = useSessionStore();
-  const world = useLabelledWorld();
-  const scenario = useSession((state) => state.scenario);
-  const marks = useSession((state) => state.marks);
-  const disabledMarks = useSession((state) => state.disabledMarks);
   const isShared = useIsSharedRun();
-  const run = useMemo(() => ({ world, scenario, playground: getPlayground(scenario) }), [world, scenario]);
-  const rows = useMemo(() => listRows(run, { marks, disabledMarks }), [run, marks, disabledMarks]);
+  const { run, rows } = useRows();
   const own = rows.filter((row) => row.own);
   const others = rows.filter((row) => !row.own);
-  const renderRows = (listed: readonly Row[]) => (
-    <ol className={styles.rows}>
-      {listed.map((row) => (
-        <li key={row.key}>
-          <SpanRow run={run} row={row} />
-        </li>
-      ))}
-    </ol>
-  );
   return (
     <Panel question="What should happen, and when?">
       {own.length > 0 && (
         <section>
           <h3 className={shared.head}>{isShared ? 'The room’s actions' : 'Your actions'}</h3>
-          {renderRows(own)}
+          <SpanRows run={run} rows={own} />
         </section>
       )}
       {others.length > 0 && (
         <details className={shared.section}>
           <summary className={shared.head}>The scenario’s actions</summary>
-          {renderRows(others)}
+          <SpanRows run={run} rows={others} />
         </details>
       )}
       {rows.length > 0 && (

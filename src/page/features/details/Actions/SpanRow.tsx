@@ -18,8 +18,20 @@ function resolveRole(session: Session, role: string, { atMs, entries }: Span): s
   return hit ?? world.kernel.resolveRole(role, session.history().peek(Math.max(0, msToMicros(atMs) - 1)).view, () => 0);
 }
 
+export function SpanRows({ run, rows }: { readonly run: Run; readonly rows: readonly Row[] }) {
+  return (
+    <ol className={styles.rows}>
+      {rows.map((row) => (
+        <li key={row.key}>
+          <SpanRow run={run} row={row} />
+        </li>
+      ))}
+    </ol>
+  );
+}
+
 /** An action with its checkbox, and while it's on, its strength, time and duration. */
-export function SpanRow({ run, row }: { readonly run: Run; readonly row: Row }) {
+function SpanRow({ run, row }: { readonly run: Run; readonly row: Row }) {
   const session = useSessionStore();
   const { span, name, isOn, indexes } = row;
   const isMissed = useSession(({ marks }) => isOn && marks[indexes[0]!]?.missed === true);

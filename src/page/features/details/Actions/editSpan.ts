@@ -5,7 +5,7 @@ import { isRole } from '#engine/simulation/scenarios/addresses.ts';
 import { DAY_MS, getCommands } from '#engine/simulation/scenarios/commands.ts';
 import { sortedJson } from '#engine/simulation/scenarios/json.ts';
 import { createRecovery, isRecoveryOf } from '#engine/simulation/scenarios/recoveries.ts';
-import type { Checked, ScenarioEntry, World } from '#engine/simulation/scenarios/types.ts';
+import type { Checked, FieldDescription, ScenarioEntry, World } from '#engine/simulation/scenarios/types.ts';
 import { accept, refuse } from '#engine/simulation/scenarios/validation.ts';
 import type { Run } from '#runs/forks/gestures.ts';
 import { listSpans, type Span, TARGET_FIELDS } from './spans.ts';
@@ -15,8 +15,11 @@ export type SpanChange = Partial<Pick<Span, 'atMs' | 'durationMs' | 'commands'>>
 /** Finds the process that a role, such as `leader`, stands for when the span begins. */
 export type RoleResolver = (role: string, span: Span) => string | undefined;
 
-const endsByItself = (command: Command, world: World): boolean =>
-  getCommands(world).some(({ do: verb, fields }) => verb === command.do && fields.some(({ name }) => name === 'forMs'));
+/** Undefined for a command that can't end by itself. */
+export const findDurationField = (command: Command, world: World): FieldDescription | undefined =>
+  getCommands(world)
+    .find(({ do: verb }) => verb === command.do)
+    ?.fields.find(({ name }) => name === 'forMs');
 
 /** Undefined for a command that leaves nothing to undo. */
 function findUndo(command: Command, { usual }: Span, world: World): Command | undefined {
@@ -32,7 +35,7 @@ export const canEnd = (span: Span, world: World): boolean =>
   span.commands.some((command) => findUndo(command, span, world));
 
 /** Entries of the same instant count as one gesture, so a time that is taken moves by a microsecond. */
-function findFreeMs(ms: number, others: readonly ScenarioEntry[], direction: 1 | -1): number {
+export function findFreeMs(ms: number, others: readonly ScenarioEntry[], direction: 1 | -1): number {
   let micros = msToMicros(ms);
   while (others.some(({ atMs }) => msToMicros(atMs) === micros)) micros += direction;
   return microsToMs(micros);
@@ -59,7 +62,8 @@ export function editSpan(run: Run, span: Span, change: SpanChange, resolve: Role
   const starts: ScenarioEntry[] = [];
   const ends: ScenarioEntry[] = [];
   for (const command of edited.commands) {
-    if (durationMs !== undefined && endsByItself(command, world)) starts.push({ atMs, ...command, forMs: durationMs });
+    if (durationMs !== undefined && findDurationField(command, world))
+      starts.push({ atMs, ...command, forMs: durationMs });
     else if (durationMs === undefined || !findUndo(command, span, world)) starts.push({ atMs, ...command });
     else {
       const fault = withAddresses(command, (role) => resolve(role, span), world);

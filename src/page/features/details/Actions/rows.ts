@@ -1,10 +1,14 @@
+import { useMemo } from 'react';
 import { microsToMs } from '#engine/simulation/kernel/time.ts';
 import { setsRow } from '#engine/simulation/scenarios/fixRows.ts';
 import { formatCommand } from '#engine/simulation/scenarios/formatCommand.ts';
 import type { ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
 import type { Run } from '#runs/forks/gestures.ts';
 import type { SessionState } from '#runs/playback/types.ts';
+import { getPlayground } from '../../../state/worldModules.ts';
+import { useSession } from '../../session/useSession.ts';
 import { nameGesture } from '../../timeline/actionLabels.ts';
+import { useLabelledWorld } from '../../timeline/useLabelledWorld.ts';
 import { listSpans, type Span } from './spans.ts';
 
 export type Row = {
@@ -36,7 +40,7 @@ function nameSpan({ world, playground: { fixes } }: Run, { commands }: Span): st
 }
 
 /** The actions that are on and those that are off, in time order. */
-export function listRows(run: Run, state: Pick<SessionState, 'marks' | 'disabledMarks'>): readonly Row[] {
+function listRows(run: Run, state: Pick<SessionState, 'marks' | 'disabledMarks'>): readonly Row[] {
   const { marks, disabledMarks } = state;
   const toRows = (script: readonly ScenarioEntry[], isOn: boolean) =>
     listSpans({ ...run, scenario: { ...run.scenario, script } }).map((span) => {
@@ -59,4 +63,15 @@ export function listRows(run: Run, state: Pick<SessionState, 'marks' | 'disabled
       counts.set(control, (counts.get(control) ?? 0) + 1);
       return { ...row, key: `${control} ${counts.get(control)}` };
     });
+}
+
+/** The open run, and its rows. */
+export function useRows(): { readonly run: Run; readonly rows: readonly Row[] } {
+  const world = useLabelledWorld();
+  const scenario = useSession((state) => state.scenario);
+  const marks = useSession((state) => state.marks);
+  const disabledMarks = useSession((state) => state.disabledMarks);
+  const run = useMemo(() => ({ world, scenario, playground: getPlayground(scenario) }), [world, scenario]);
+  const rows = useMemo(() => listRows(run, { marks, disabledMarks }), [run, marks, disabledMarks]);
+  return { run, rows };
 }

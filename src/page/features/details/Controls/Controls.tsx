@@ -6,6 +6,7 @@ import type { ParameterDescription, Scenario, World } from '#engine/simulation/s
 import { Button, ChevronDownIcon, ChevronRightIcon, NumberField, Panel, RestartIcon } from '../../../ui/index.ts';
 import { LimitedInput } from '../../../ui/LimitedField.tsx';
 import { isShallowEqual, useSession, useSessionStore } from '../../session/useSession.ts';
+import { findNormalDay } from '../../session/usualParameters.ts';
 import styles from './Controls.module.css';
 import { ParameterControl } from './ParameterControl.tsx';
 import { searchSettings } from './searchSettings.ts';
@@ -16,6 +17,7 @@ export function Controls() {
   const session = useSessionStore();
   const world = useSession((state) => state.world);
   const opened = useSession((state) => state.opened);
+  const usual = useSession(findNormalDay) ?? opened.parameters;
   const values = useSession((state) => state.frame.view.parameters, isShallowEqual);
   const initialValues = useSession(({ scenario, side }) => getSideScenario(scenario, side).parameters, isShallowEqual);
   const isPlayground = useSession((state) => state.isPlayground);
@@ -24,7 +26,7 @@ export function Controls() {
   const parameters = getApplicableParameters(world, opened);
   const used = parameters.filter(({ name }) => world.isParameterUsed?.(name, values) ?? true);
   const featuredNames = getFeaturedParameters(used, opened);
-  const changedParameters = parameters.filter(({ name }) => differs(values[name], opened.parameters[name]));
+  const changedParameters = parameters.filter(({ name }) => differs(values[name], usual[name]));
 
   const renderControl = (parameter: ParameterDescription) => (
     <ParameterControl
@@ -32,7 +34,7 @@ export function Controls() {
       parameter={parameter}
       subtitle={!hasService(opened) && <VendorKeys world={world.id} setting={parameter.name} values={values} />}
       value={values[parameter.name] ?? parameter.default}
-      changed={differs(values[parameter.name], opened.parameters[parameter.name])}
+      changed={differs(values[parameter.name], usual[parameter.name])}
       isChangedMidRun={differs(values[parameter.name], initialValues[parameter.name])}
       isPlayground={isPlayground}
       onCommit={(value) => session.getState().setParameter(parameter.name, value)}

@@ -1,4 +1,7 @@
 import type { MouseEvent, ReactNode } from 'react';
+import { flushSync } from 'react-dom';
+import { EMPTY_STORY } from '#engine/simulation/scenarios/authorsText.ts';
+import { afterSeek } from '#runs/playback/session.ts';
 import { isNewStory } from '../../../state/navigation.ts';
 import { getMomentKeys } from '../../../state/viewLink.ts';
 import { ChevronRightIcon, useIsPhone } from '../../../ui/index.ts';
@@ -12,8 +15,19 @@ import { useReceivedRun } from './receivedRun.ts';
 const LABELS = {
   received: ['What happened?', 'See this run’s story'],
   own: ['Back to your story', 'Edit it with this run'],
-  new: ['Write your story', 'once you’ve broken the system'],
+  new: ['Write your story', 'once you’ve said what happened'],
 } as const;
+
+/** Returns false if a field is refused or unfinished, and then shows that field. */
+function commitFields(): boolean {
+  // Safari leaves the focus in a field when a link is pressed, and the field commits on blur.
+  flushSync(() => document.querySelector<HTMLElement>('input:focus')?.blur());
+  const field = document.querySelector<HTMLInputElement>('input[aria-invalid="true"], input:required:invalid');
+  field?.closest('details')?.setAttribute('open', '');
+  field?.focus();
+  field?.reportValidity();
+  return field === null;
+}
 
 /** The link to the run's story, or to its editor for its author: a strip above a phone's picture, and otherwise a card above the controls. */
 export function WhatHappened({ children }: { readonly children?: ReactNode }) {
@@ -26,7 +40,14 @@ export function WhatHappened({ children }: { readonly children?: ReactNode }) {
   const [title, advice] = LABELS[!isOwn ? 'received' : isNewStory() ? 'new' : 'own'];
   function edit(event: MouseEvent): void {
     event.preventDefault();
-    editStory(session.getState(), { ...linkView, ...getMomentKeys(session.getState()) });
+    // An action that has just been typed may still be waiting for its moment.
+    if (commitFields()) afterSeek(session, openEditor);
+  }
+  function openEditor(): void {
+    const state = session.getState();
+    const endMs = state.scenario.story?.endMs ?? EMPTY_STORY.endMs;
+    const hasTypedEnd = isNewStory() && endMs !== EMPTY_STORY.endMs;
+    editStory(state, { ...linkView, ...getMomentKeys(state), ...(hasTypedEnd && { viewMs: endMs }) });
   }
   return (
     <div className={isPhone ? styles.strip : styles.card}>

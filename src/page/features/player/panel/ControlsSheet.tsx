@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useId, useLayoutEffect } from 'react';
+import { isNewStory } from '../../../state/navigation.ts';
 import type { SheetTab } from '../../../state/sidePanel/sidePanel.machine.ts';
 import { openSheet, sendToPanel, useSidePanel } from '../../../state/sidePanel/sidePanel.ts';
 import { createIcon } from '../../../ui/createIcon.tsx';
@@ -23,8 +24,8 @@ const TABS = [
   },
 ] as const;
 
-/** Beside the picture, the sheet takes nothing from it. */
-const useIsAlwaysOpen = (): boolean => useMediaQuery('(orientation: landscape)');
+/** Beside the picture, the sheet takes nothing from it. But it would hide an incident's form. */
+const useIsAlwaysOpen = (): boolean => useMediaQuery('(orientation: landscape)') && !isNewStory();
 
 type ControlsSheetProps = {
   readonly panels: Record<SheetTab, ReactNode>;

@@ -1,6 +1,7 @@
 import { readSlider } from '#engine/simulation/scenarios/sliders.ts';
 import type { PlaygroundButton } from '#worlds/common/picture/setup.ts';
-import { useIsPhone } from '../../../ui/index.ts';
+import { isNewStory } from '../../../state/navigation.ts';
+import { lazyComponent, useIsPhone } from '../../../ui/index.ts';
 import { BreakSlider } from '../../controls/BreakSlider.tsx';
 import { BreakControls, ControlGroup, RepairButtons } from '../../controls/Controls.tsx';
 import { FixControls } from '../../controls/FixControls.tsx';
@@ -13,12 +14,14 @@ import { ControlsSheet } from './ControlsSheet.tsx';
 import styles from './PlaygroundPanel.module.css';
 import { SetupPicker } from './SetupPicker.tsx';
 
+const IncidentForm = lazyComponent('the form', () => import('../../authoring/incident/IncidentForm.tsx'));
+
 type PlaygroundPanelProps = {
   /** Without it, the panel has no set-up picker. */
   readonly onSelectSetup: ((preset: string) => void) | undefined;
 };
 
-/** A dare, *Break it* and *Fix it*. A phone shows the main slider and fault, and has everything in a sheet. */
+/** A dare or an incident's form, *Break it* and *Fix it*. A phone shows the main slider and fault, and has everything in a sheet. */
 export function PlaygroundPanel({ onSelectSetup }: PlaygroundPanelProps) {
   const playground = usePlayground();
   const isPhone = useIsPhone();
@@ -41,6 +44,13 @@ export function PlaygroundPanel({ onSelectSetup }: PlaygroundPanelProps) {
     </div>
   );
   const setups = onSelectSetup && <SetupPicker onSelect={onSelectSetup} />;
+  const openCount = useSession((state) => state.openCount);
+  const form = isNewStory() && (
+    <div className={styles.incident}>
+      <IncidentForm key={openCount} />
+      {!isPhone && <ReceivedRunBanner className={styles.write} />}
+    </div>
+  );
   if (isPhone) {
     return (
       <ControlsSheet
@@ -55,14 +65,14 @@ export function PlaygroundPanel({ onSelectSetup }: PlaygroundPanelProps) {
           ),
         }}
       >
-        <MainControls faultButtons={faultButtons} />
+        {form || <MainControls faultButtons={faultButtons} />}
       </ControlsSheet>
     );
   }
   return (
     <>
       {setups}
-      {dares || <ReceivedRunBanner />}
+      {form || dares || <ReceivedRunBanner />}
       {breakIt}
       {fixIt}
     </>

@@ -40,6 +40,7 @@ export const overload: Setup<Distribution, DistributionMetricId> = {
   system: 'A load balancer passes jobs to workers, and clients won’t wait for long.',
   matchesSummary: ({ workers, clientTimeoutMs }) => workers > 0 && clientTimeoutMs > 0,
   suits: ({ openJobsLimit, maxAttempts, scaleEveryMs }) => openJobsLimit > 0 || maxAttempts !== 1 || scaleEveryMs > 0,
+  normalDay: ['arrivalRatePerSecond', 'workers', 'processingMs', 'clientTimeoutMs', 'maxAttempts'],
   buttons: [stallButton, findButton(distributionActions, 'kill-worker')],
   sliders: [
     loadSlider({ min: 0, max: 8, step: 0.5 }),

@@ -77,6 +77,7 @@ export const unevenWorkers: Setup<Distribution, DistributionMetricId> = {
   summary: 'A load balancer spreads the incoming jobs over several workers.',
   system: 'A load balancer shares the clients’ jobs among several workers.',
   matchesSummary: ({ workers }) => workers > 1,
+  normalDay: ['arrivalRatePerSecond', 'workers', 'processingMs', 'clientTimeoutMs', 'maxAttempts'],
   buttons: [findButton(distributionActions, 'kill-worker'), breakButton],
   sliders: [
     loadSlider({ min: 0, max: 8, step: 0.5 }),

@@ -58,6 +58,14 @@ export const elections: Setup<ReplicatedQueue, ReplicatedQueueMetricId> = {
   summary: 'The servers elect a leader, which copies its log to the others.',
   system: 'Several servers keep the same data, and elect one leader to take the clients’ requests.',
   matchesSummary: ({ servers }) => servers > 1,
+  normalDay: [
+    'servers',
+    'linkMs',
+    'heartbeatIntervalMs',
+    'electionTimeoutMinMs',
+    'electionTimeoutMaxMs',
+    'operationIntervalMs',
+  ],
   buttons: [findButton(replicatedQueueActions, 'kill-leader')],
   sliders: [
     leaderPartition,

@@ -30,6 +30,7 @@ export const exactlyOnce: Setup<ReplicatedQueue, ReplicatedQueueMetricId> = {
   system: 'A client sends jobs to a group of servers, and a worker should do each job once.',
   matchesSummary: ({ clients, workers, workload }) => clients === 1 && workers > 0 && workload === 'jobs',
   suits: ({ workers }) => workers > 0,
+  normalDay: ['operationIntervalMs', 'workers', 'processingMs', 'visibilityTimeoutMs', 'clientTimeoutMs', 'linkMs'],
   buttons: [findButton(replicatedQueueActions, 'lose-request'), loseReplyButton],
   sliders: [requestLoadSlider(6), lossSlider()],
   fixes: [

@@ -24,6 +24,14 @@ export const readsAndWrites: Setup<ReplicatedQueue, ReplicatedQueueMetricId> = {
   system: 'Clients read and write one value, which several servers keep under one elected leader.',
   matchesSummary: ({ clients, workload }) => clients > 1 && workload === 'readsAndWrites',
   suits: ({ clients }) => clients >= 2,
+  normalDay: [
+    'servers',
+    'linkMs',
+    'heartbeatIntervalMs',
+    'electionTimeoutMinMs',
+    'electionTimeoutMaxMs',
+    'clientTimeoutMs',
+  ],
   buttons: [findButton(replicatedQueueActions, 'kill-leader')],
   sliders: [clientPartition, lossSlider(), delaySlider({ min: 10, max: MAX_DELAY_MS, step: 5 })],
   fixes: [

@@ -58,6 +58,14 @@ const SAVE_RETRY_MS = 1_000;
 export const countThreads = ({ backlog }: WorkersData, { workerThreads }: Params): number =>
   backlog > LONG_BACKLOG ? workerThreads : Math.min(workerThreads, USUAL_WORKER_THREADS);
 
+/** If the usual threads can't keep up, a healthy backlog hovers around the length at which the workers scale out. */
+export function getUsualBacklog(parameters: Params): number {
+  const { arrivalRatePerSecond, uploadProbability, queryMs, linkMs, workerThreads } = parameters;
+  const jobsPerSecond = arrivalRatePerSecond * uploadProbability;
+  const busyThreads = (jobsPerSecond * (RESIZE_MS + queryMs + 4 * linkMs)) / 1_000;
+  return busyThreads < USUAL_WORKER_THREADS ? busyThreads : 2 * LONG_BACKLOG + workerThreads;
+}
+
 const listJobIds = ({ tasks }: WorkersData): number[] => tasks.flatMap((task) => task?.jobId ?? []);
 
 const sendHeartbeat = (workers: WorkersData, env: Env): Effect[] => [

@@ -9,6 +9,7 @@ import { ROUTE_NOUNS } from '../../explanations/eventLog.ts';
 import { FAILURE_IDS, UNSERVED_KINDS } from '../../explanations/harms.ts';
 import type { WebAppMetricId } from '../../model/metrics.ts';
 import type { Route } from '../../model/protocol/messages.ts';
+import { getUsualBacklog } from '../../model/protocol/workers.machine.ts';
 import type { WebApp } from '../../model/types.ts';
 import { isPaymentsHanging, webAppActions } from '../../model/userActions.ts';
 import { MIN_WORKING_SHARE } from '../condition.ts';
@@ -36,6 +37,7 @@ export const webApp: Setup<WebApp, WebAppMetricId> = {
   system:
     'A photo shop’s app servers use the cache, the database, the payment provider and the job queue. A request counts as failed once its user stops retrying.',
   matchesSummary: ({ waitsAsync }) => !waitsAsync,
+  normalDay: ['arrivalRatePerSecond', 'servers', 'threads', 'queryMs', 'paymentMs', 'callTimeoutMs', 'clientTimeoutMs'],
   buttons: [
     { ...findButton(webAppActions, 'hang-payments'), isOn: isPaymentsHanging },
     ...['stall-database', 'restart-cache', 'import'].map((id) => findButton(webAppActions, id)),
@@ -207,6 +209,7 @@ export const webApp: Setup<WebApp, WebAppMetricId> = {
       label: 'Unfinished jobs',
       kind: 'waiting',
       limit: 20,
+      getLimit: getUsualBacklog,
       isBacklog: true,
       noun: 'unfinished job',
       words: WORDS.backlog,

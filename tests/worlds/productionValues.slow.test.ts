@@ -51,10 +51,14 @@ test('jobs of 50 minutes run for hours under a visibility timeout of 12 hours', 
   expect(promises.filter(({ kept }) => kept !== true)).toEqual([]);
 });
 
-test.each(catalogue.worlds.map(({ id }) => id))('a job may take 12 hours in %s', (world) => {
-  const { preset } = catalogue.presets.find((candidate) => candidate.world === world && !candidate.compare)!;
-  expect(open(`s=${preset}&set=processingMs:12h`).parameters.processingMs).toBe(43_200_000);
-});
+// The web app serves requests, and has no time for a job.
+test.each(catalogue.worlds.flatMap(({ id }) => (id === 'web-app' ? [] : id)))(
+  'a job may take 12 hours in %s',
+  (world) => {
+    const { preset } = catalogue.presets.find((candidate) => candidate.world === world && !candidate.compare)!;
+    expect(open(`s=${preset}&set=processingMs:12h`).parameters.processingMs).toBe(43_200_000);
+  },
+);
 
 // After https://github.com/ssl-hep/ServiceX/issues/893
 test('a job of 75 minutes outlasts a visibility timeout of an hour, and is done twice', () => {

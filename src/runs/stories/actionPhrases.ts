@@ -253,7 +253,7 @@ const MAX_NAMES_LENGTH = 70;
 const MAX_PAIR_LENGTH = 100;
 
 /** "killing the leader twice", "killing worker 1 and worker 2". Undefined if that would fill a headline. */
-export function findNames(replays: Replays, actions: readonly Action[]): string | undefined {
+function findNames(replays: Replays, actions: readonly Action[]): string | undefined {
   if (actions.length <= 1) return actions[0] && nameAction(replays, actions[0]);
   const phrases = countRepeats(actions.map((action) => getPhrases(replays, action)[0]));
   const verb = /^(killing|freezing|slowing down|losing) /.exec(phrases[0]!)?.[0];

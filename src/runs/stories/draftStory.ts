@@ -134,7 +134,7 @@ function describeSystem(replays: Replays, findings: Findings): string {
   const { playground, scenario } = replays.run;
   const blamed: readonly Action[] = findings.kind === 'survival' ? findings.faults : findings.cause.actions;
   const kinds = blamed.flatMap((action) => listHitKinds(replays, action));
-  if (!playground.matchesSummary(scenario.parameters)) return '';
+  if (!(playground.matchesSystem ?? playground.matchesSummary)(scenario.parameters)) return '';
   return kinds.map((kind) => playground.systemByKind?.[kind]).find(Boolean) ?? playground.system;
 }
 

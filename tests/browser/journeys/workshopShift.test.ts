@@ -138,9 +138,12 @@ liveTest('a new workshop starts without the last one’s plays', async ({ room }
   await finishShift(['aside']);
   await projector.getByText('1 finished: 300 points').waitFor();
   await button(projector, '1 here').click();
+  // A phone that stays connected gets a 410 and reloads by itself, which would race with the visit below.
+  const address = phone.url().replace(/#.*/, '');
+  await phone.goto('about:blank');
   await button(projector, 'Start a new workshop …').click();
   await Promise.all([projector.waitForEvent('load'), button(projector, 'Start a new workshop$').click()]);
-  await phone.goto(phone.url().replace(/#.*/, ''));
+  await phone.goto(address);
   await begin();
   await finishShift(['spread', 'aside']);
   await projector.getByText('1 finished: 260 points').waitFor();

@@ -19,6 +19,8 @@ export type Setup<
   readonly system: string;
   /** Whether the summary is true of a run with these parameters, which a link or *Keep playing* can bring. */
   matchesSummary(parameters: W['params']): boolean;
+  /** The same for `system`, if that holds more widely than the summary. */
+  matchesSystem?(parameters: W['params']): boolean;
   /** Whether *Keep playing* takes it for a scenario with these parameters. The first set-up takes the rest. */
   suits?(parameters: W['params']): boolean;
   /** The four to seven numeric parameters that describe a user's own system. *Tell your incident* asks for them. */

@@ -1,4 +1,4 @@
-import { getStoryText } from '#engine/simulation/scenarios/authorsText.ts';
+import { EMPTY_STORY, getStoryText, withholdExplanations } from '#engine/simulation/scenarios/authorsText.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { accept } from '#engine/simulation/scenarios/validation.ts';
 import { withStaleTextsMarked } from '#runs/playback/staleTexts.ts';
@@ -8,6 +8,7 @@ import type { OpenLinkResult } from '../../../state/openLink.ts';
 import { SAVED_STORY_KEY } from '../../../state/route.ts';
 import { getStoryDraft, openSavedStory } from '../../../state/savedStories.ts';
 import { readScreenState } from '../../screens/screenHistory.ts';
+import { withholdRightAnswer, withholdSteps } from '../../story/openedStory.ts';
 import { EDITOR_STATE_KEY } from '../../story/stateKeys.ts';
 import { openAddress } from '../../story/WithWorld.tsx';
 
@@ -27,14 +28,26 @@ export function findStorySource(query: URLSearchParams): StorySource {
   return { key, text, hasNewRun: text !== undefined && state?.isFromPlayer === true };
 }
 
-/** The player may have an earlier wording, so only its run counts. */
+/** The player may have an earlier wording, so only its run counts, with the names and the end that its form can change. */
 function withSavedWords(run: Scenario, saved: Scenario): Scenario {
-  const { names, shownWhen, watch, untilMs } = saved;
-  return withStaleTextsMarked(
+  const { shownWhen, watch, untilMs } = saved;
+  const names = (run.names ?? saved.names) && { ...saved.names, ...run.names };
+  const merged = withStaleTextsMarked(
     { ...run, ...getStoryText(saved), names, shownWhen, watch, untilMs: Math.max(untilMs, run.untilMs) },
     { opened: saved, preset: getLoadedPreset(run.preset), world: getLoadedWorld(run.world)! },
   );
+  const endMs = run.story?.stale ? run.story.endMs : EMPTY_STORY.endMs;
+  if (merged.story === undefined || endMs === EMPTY_STORY.endMs || endMs === merged.story.endMs) return merged;
+  return withStoryEnd(merged, endMs);
 }
+
+/** Another end makes another run, so all of the author's words need a review. */
+const withStoryEnd = ({ story, stops, answers, ...run }: Scenario, endMs: number): Scenario => ({
+  ...run,
+  story: { ...withholdExplanations(story!), endMs, stale: true },
+  ...(stops && { stops: withholdSteps(stops) }),
+  ...(answers && { answers: withholdRightAnswer(answers) }),
+});
 
 export function openStorySource({ text, hasNewRun }: StorySource, query: URLSearchParams): OpenLinkResult {
   if (text === undefined && !query.has(SAVED_STORY_KEY)) return openAddress(query);

@@ -38,6 +38,7 @@ export const webApp: Setup<WebApp, WebAppMetricId> = {
     'A photo shop’s app servers use the cache, the database, the payment provider and the job queue. A request counts as failed once its user stops retrying.',
   matchesSummary: ({ waitsAsync }) => !waitsAsync,
   normalDay: ['arrivalRatePerSecond', 'servers', 'threads', 'queryMs', 'paymentMs', 'callTimeoutMs', 'clientTimeoutMs'],
+  matchesSystem: () => true,
   buttons: [
     { ...findButton(webAppActions, 'hang-payments'), isOn: isPaymentsHanging },
     ...['stall-database', 'restart-cache', 'import'].map((id) => findButton(webAppActions, id)),

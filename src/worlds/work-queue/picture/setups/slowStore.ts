@@ -26,6 +26,7 @@ export const slowStore: Setup<WorkQueue, WorkQueueMetricId> = {
   summary: 'Every job calls a store, and comes back if it takes more than 4 s.',
   matchesSummary: ({ dependencyConcurrency, visibilityTimeoutMs }) =>
     dependencyConcurrency > 0 && visibilityTimeoutMs === 4_000,
+  matchesSystem: ({ dependencyConcurrency }) => dependencyConcurrency > 0,
   buttons: [outageButton],
   sliders: [slowStoreSlider, loadSlider({ min: 0, max: 6, step: 0.5 })],
   fixes: retries.fixes.filter(({ id }) => id === 'visibility' || id === 'idempotent'),

@@ -3,6 +3,7 @@ import { capitalize } from '#common/utils/text.ts';
 import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { formatOutcome } from '#worlds/common/picture/outcome.ts';
+import { getOutcomeName } from '../playback/scoreboard.ts';
 import { getBriefEvent, nameFix } from './actionPhrases.ts';
 import type { Action } from './actions.ts';
 import { helps, isPartial } from './effects.ts';
@@ -43,7 +44,7 @@ export function drawStoryChart(replays: Replays, findings: ChartedFindings): Cha
     lines.push({ kind: 'withoutFault', label: 'without that', ...measure(calm!) });
   const draw = (cost?: CostLine): Chart => ({
     ...drawChart(replays, outcome, lines, marks, cost),
-    ...(outcome.gauge && { isShare: true, title: `Share of ${outcome.words!.noun}s that fail (total on the right)` }),
+    ...(outcome.gauge && { isShare: true, title: `Share of attempts that fail (right: ${getOutcomeName(outcome)})` }),
   });
   const counterpart = findCounterpart(replays, findings);
   if (counterpart === undefined) return draw();
@@ -53,7 +54,7 @@ export function drawStoryChart(replays: Replays, findings: ChartedFindings): Cha
   return draw(costLine || undefined);
 }
 
-/** A total with a gauge lags behind the picture, so its line is the share that fails. */
+/** A total with a gauge lags behind the picture, so its line is the share of attempts that fail. */
 function measureForChart(replays: Replays, outcome: Outcome, replay: Replay): Pick<Figures, 'series' | 'amount'> {
   const { series, amount } = replays.measure(outcome, replay);
   const { gauge } = outcome;

@@ -46,6 +46,12 @@ function listFixes(part: Dependency, fault: WebAppFault | undefined, parameters:
   return [addBulkhead(parameters), breaker, ASYNC_WAITING];
 }
 
+/** Deadlines let the site recover, but no setting saves the views of a stall itself. */
+const adviseWithDeadlines = (part: Dependency, fault: WebAppFault | undefined, { dropsExpired }: Params) =>
+  part === DATABASE && fault !== undefined && dropsExpired
+    ? 'A page view that misses the cache needs the database, so only ending the fault saves it.'
+    : undefined;
+
 export const slowDependency: WebAppFailure = {
   id: 'slow-dependency',
   harms: Object.values(FAILURE_IDS),
@@ -73,7 +79,7 @@ export const slowDependency: WebAppFailure = {
       fixes: needsPart ? [] : [...listFixes(part, fault, parameters), combineFixes(run, parameters)],
       advice: needsPart
         ? `Every ${ROUTE_NOUNS[route]} needs ${name}, so only ending the fault saves those. To keep other requests working, limit how many threads may wait for it (“bulkhead”).`
-        : undefined,
+        : adviseWithDeadlines(part, fault, parameters),
     };
   },
 };

@@ -34,7 +34,7 @@ const isRunningNormally = (view: View): boolean =>
 const containPayments: Dare<WebApp> = {
   id: 'contain-payments',
   say: 'Stop browsing without touching the cache or the database, then make it work again while the fault lasts.',
-  actions: ['slow', 'bulkhead', 'deadlines', 'timeouts', 'async'],
+  actions: ['slow', 'bulkhead', 'deadlines', 'timeouts', 'async', 'budget'],
   stages: [
     {
       say: 'Make 5 views fail through payments alone',

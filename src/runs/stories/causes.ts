@@ -125,7 +125,15 @@ export function findCause(
     .slice(0, MAX_SHARES)
     .map((action) => ({ action, replay: singles.get(action)! }));
   const kind = isAlmostNone(getAmount(replay), amount) ? 'caused' : 'raised';
-  return { cause: { kind, actions: actions.toSorted((a, b) => a.atMicros - b.atMicros), replay }, shares };
+  // Without its fault, a setting's return to normal changes nothing, so that needs no replay to be cleared.
+  const isMoot = ({ kind: actionKind, entries }: Action) =>
+    actionKind === 'repair' &&
+    entries.every(
+      ({ do: verb, parameter, value }) => verb === 'set' && value === replay.parameters[String(parameter)],
+    ) &&
+    !replay.script.some(({ parameter }) => parameter === entries[0]!.parameter);
+  const blamed = actions.filter((action) => !isMoot(action));
+  return { cause: { kind, actions: blamed.toSorted((a, b) => a.atMicros - b.atMicros), replay }, shares };
 }
 
 /** The harm is the missed work, which a replay has in full if it stops too, and otherwise not at all. */

@@ -75,6 +75,7 @@ export function tellStory(replays: Replays, findings: Findings): Story {
     kind,
     outcomeId: findings.outcome.id,
     harms: listSubjects(replays, findings).map(rewordLabel),
+    isLarge: replays.isLarge,
     system: reword(describeSystem(replays, findings)),
     headline: reword(headline),
     emphasis: reword(emphasis),

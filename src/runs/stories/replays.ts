@@ -65,6 +65,9 @@ const SUBSAMPLES = 5;
 const MAX_SAMPLES = 400;
 /** The work for one story, in events. Counting events instead of time gives every reader the same story. */
 export const EVENT_BUDGET = 180_000;
+/** A team's incident is long, and its author's words don't wait for the draft. So it gets this many replays, up to a limit. */
+const EDITED_REPLAYS = 10;
+export const MAX_BUDGET = 1_500_000;
 /** What reading the meters once costs, in events. */
 const SAMPLE_COST = 4;
 /** A story takes its budget and about this many recordings, after it has played the run once. */
@@ -83,8 +86,8 @@ export class Replays {
   readonly times: readonly Micros[];
   /** What one whole replay costs. */
   readonly cost: number;
-  private wholeBudget = EVENT_BUDGET;
-  private budget = EVENT_BUDGET;
+  private wholeBudget: number;
+  private budget: number;
   /** All work since the actual run, in events. */
   private work = 0;
   private readonly cache = new Map<string, Replay | undefined>();
@@ -117,11 +120,19 @@ export class Replays {
     });
     this.actions = allActions.filter(({ entries }) => entries.some((entry) => !missed.has(sortedJson(entry))));
     this.cost = this.actual.last.eventCount + SAMPLE_COST * this.times.length;
+    const isEdited = scenario.story !== undefined && !isOngoing;
+    this.wholeBudget = clamp(isEdited ? EDITED_REPLAYS * this.cost : 0, EVENT_BUDGET, MAX_BUDGET);
+    this.budget = this.wholeBudget;
   }
 
   /** The period of a look ahead. */
   get aheadMicros(): Micros {
     return viewingToMicros(this.run.scenario, LOOK_AHEAD_MS);
+  }
+
+  /** Whether even the largest budget allows fewer than half of an edited story's replays. */
+  get isLarge(): boolean {
+    return (EDITED_REPLAYS / 2) * this.cost > MAX_BUDGET;
   }
 
   /** How many more whole replays the budget allows. */
@@ -246,7 +257,7 @@ export class Replays {
 
   private addWork(events: number): void {
     this.work += events;
-    const share = Math.min(1, this.work / (EVENT_BUDGET + USUAL_RECORDINGS * this.cost));
+    const share = Math.min(1, this.work / (this.wholeBudget + USUAL_RECORDINGS * this.cost));
     this.onProgress?.(FIRST_PLAY_SHARE + (1 - FIRST_PLAY_SHARE) * share);
   }
 

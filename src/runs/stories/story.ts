@@ -86,6 +86,8 @@ export type Story = {
   /** Undefined unless the story has a harm and its mechanism. */
   readonly chart: Chart | undefined;
   readonly secondAct: SecondAct | undefined;
+  /** The run allowed so few replays that the story may lack its cause. */
+  readonly isLarge: boolean;
   /** What the system is. */
   readonly system: string;
   /** The summary's picture. */

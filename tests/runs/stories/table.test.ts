@@ -93,12 +93,12 @@ it.each([
   expect(check({ rows })).toMatchObject({ ok: false, problem: { where } });
 });
 
-it('names the rows that its budget doesn’t allow, and keeps those that the story has played', () => {
+it('names the rows that its budget doesn’t allow, but keeps an author’s, and those that the story has played', () => {
   const request = requestLink('#/story?s=sandbox-retries&r=3&do=outage@9000.001&e=7');
   const scenario = { ...request.scenario, story: { endMs: 29_000, rows: [{ workers: 2 }] } };
   const { rows, skipped } = tabulateRequest({ ...request, scenario }, 0);
-  expect(skipped.map(({ id }) => id)).toContain('own:0');
-  expect(rows.map(({ id }) => id)).toEqual(expect.arrayContaining(['actual', 'fix:backoff']));
+  expect(skipped.map(({ id }) => id)).toEqual(['fix:retry:requeue']);
+  expect(rows.map(({ id }) => id)).toEqual(expect.arrayContaining(['actual', 'own:0', 'fix:backoff']));
 });
 
 it('keeps a fault that came at the same instant as a setting which a row replaces', () => {
@@ -106,7 +106,7 @@ it('keeps a fault that came at the same instant as a setting which a row replace
     '#/story?s=sandbox-slow-store&do=set:dependencyMs=4000@9000,set:workers=6@9000&t=20000&e=7',
   );
   const scenario = { ...request.scenario, story: { endMs: 20_000, rows: [{ workers: 8 }] } };
-  const { run } = tabulateRequest({ ...request, scenario }).rows.at(-1)!;
+  const { run } = tabulateRequest({ ...request, scenario }).rows.find(({ kind }) => kind === 'own')!;
   expect(run).toMatchObject({ parameters: { workers: 8 }, script: [{ parameter: 'dependencyMs', value: 4_000 }] });
 });
 

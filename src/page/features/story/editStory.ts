@@ -1,6 +1,6 @@
 import type { LinkView } from '#engine/simulation/scenarios/linkFormat.ts';
 import { createAddress } from '../../state/links.ts';
-import { openAfresh } from '../../state/navigation.ts';
+import { NEW_STORY_STATE, openAfresh } from '../../state/navigation.ts';
 import { parseRoute, SAVED_STORY_KEY } from '../../state/route.ts';
 import { type ToldRun, writeStoryLink } from '../../state/storyLink.ts';
 import { readScreenState } from '../screens/screenHistory.ts';
@@ -20,8 +20,9 @@ export function readOwnStoryKey(): string | undefined {
   return typeof key === 'string' ? key : undefined;
 }
 
-/** Opens the user's own story in the player or on the reader's page. */
-export const openOwnStory = (address: string, key: string): void => openAfresh(address, { [STORY_STATE_KEY]: { key } });
+/** Opens the user's own story in the player or on the reader's page. With `hasForm`, the player has the form of *Tell your incident*. */
+export const openOwnStory = (address: string, key: string, hasForm = false): void =>
+  openAfresh(address, { [STORY_STATE_KEY]: { key }, ...(hasForm && NEW_STORY_STATE) });
 
 /** Opens the editor with its picture at `atMs`. */
 export function editStory(run: ToldRun, view: LinkView, atMs = view.viewMs): void {

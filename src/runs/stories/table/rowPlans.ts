@@ -32,7 +32,7 @@ type Fix = Omit<RowPlan, 'kind' | 'label'> & { readonly changes: Parameters };
 const MAX_DRAFTED_ROWS = 8;
 const MAX_FIX_ROWS = 4;
 
-/** The rows that we draft, without those that an author has removed, and then the author's own. */
+/** An author's own rows, and then those that we draft, unless the author has removed them. */
 export function planRows(replays: Replays, findings: Findings): readonly RowPlan[] {
   const { rows = [], removedRows = [] } = replays.run.scenario.story ?? {};
   const controls = listControls(replays);
@@ -51,8 +51,8 @@ export function planRows(replays: Replays, findings: Findings): readonly RowPlan
   const drafted = [...omissions, ...fixes.map((fix) => toPlan('fix', fix))];
   return [
     { id: 'actual', kind: 'actual', label: 'As it happened', replay: replays.actual },
-    ...drafted.filter((plan) => !removedRows.includes(plan.id) && !isRepeated(plan)),
     ...own,
+    ...drafted.filter((plan) => !removedRows.includes(plan.id) && !isRepeated(plan)),
   ];
 }
 

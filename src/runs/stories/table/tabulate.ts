@@ -1,6 +1,6 @@
 import { greatest } from 'd3-array';
 import { maxOf } from '#common/utils/math.ts';
-import { formatList } from '#common/utils/text.ts';
+import { formatList, getFirstSentence, uncapitalize } from '#common/utils/text.ts';
 import {
   getSettingCommands,
   getSettingName,
@@ -19,15 +19,13 @@ import { WEIGHTS } from '../../playback/scoreboard.ts';
 import { compareReplays, type FixEffect, type FixPair, helps, isPartial, judgeFix } from '../effects.ts';
 import { describeEndlessWait, getFigureTitle, joinSentences, nameHarm } from '../figurePhrases.ts';
 import type { Findings } from '../findings.ts';
-import { getSeverity, isHarm, isLevel, isTrouble } from '../harms.ts';
+import { getSeverity, isGrave, isHarm, isLevel, isTrouble } from '../harms.ts';
 import { getFixText } from '../help.ts';
-import { LEAD_IN_MS, type Replay, type Replays } from '../replays.ts';
+import { LEAD_IN_MS, MAX_BUDGET, type Replay, type Replays } from '../replays.ts';
 import { hasStopped } from '../stoppage.ts';
 import type { Cell, FixTable, Row, RowRun } from './fixTable.ts';
 import { planRows, type RowPlan } from './rowPlans.ts';
 
-/** The work for one table, in events. */
-const TABLE_BUDGET = 1_500_000;
 const MAIN_HARMS = 2;
 
 type Options = { readonly budget?: number | undefined; onProgress?(share: number): void };
@@ -45,17 +43,22 @@ type Meter = { readonly outcome: Outcome; readonly reading: 'amount' | 'end' };
 
 /** Replays the table's rows. It renews the budget of `replays`, so draft the story first. */
 export function tabulate(replays: Replays, findings: Findings, options: Options = {}): FixTable {
-  const { budget = TABLE_BUDGET, onProgress } = options;
+  const { budget = MAX_BUDGET, onProgress } = options;
   const { world } = replays.run;
   const reword = (text: string) => applyTerms(world, text);
-  replays.renewBudget(budget);
   const plans = planRows(replays, findings);
   const played = new Map<RowPlan, PlayedRow | undefined>();
-  // The budget goes to an author's rows first, and then to the fixes.
-  for (const plan of plans.toReversed()) {
+  function play(plan: RowPlan): void {
     played.set(plan, findProblem(replays, plan) ? undefined : playRow(replays, findings, plan));
     onProgress?.(played.size / plans.length);
   }
+  // An author's rows are what the table is for, so the budget of each allows a replay. The fixes come next.
+  for (const plan of plans.filter(({ kind }) => kind === 'own')) {
+    replays.renewBudget(Math.max(budget, replays.cost));
+    play(plan);
+  }
+  replays.renewBudget(budget);
+  for (const plan of plans.toReversed()) if (!played.has(plan)) play(plan);
   const rows = plans.flatMap((plan) => played.get(plan) ?? []);
   const meters = listMeters(replays, findings, rows);
   const main = selectMainMeters(replays, findings, rows, meters);
@@ -143,7 +146,11 @@ function listMeters(replays: Replays, findings: Findings, rows: readonly PlayedR
     ...others.sort((a, b) => WEIGHTS[b.kind] - WEIGHTS[a.kind]),
   ]);
   // What is still there at the end adds up with the work done. The story's own harm has the headline's figure.
-  const showsEnd = (outcome: Outcome) => !isSubject(outcome) && isTrouble(outcome, findWorst(outcome).end);
+  function showsEnd(outcome: Outcome): boolean {
+    const { amount, end } = replays.measure(outcome, replays.actual);
+    const hasCleared = isTrouble(outcome, amount) && 2 * end < amount;
+    return !isSubject(outcome) && !hasCleared && isTrouble(outcome, findWorst(outcome).end);
+  }
   return [...shown].map((outcome) => ({ outcome, reading: showsEnd(outcome) ? 'end' : 'amount' }));
 }
 
@@ -161,10 +168,11 @@ function labelMeter(replays: Replays, rows: readonly PlayedRow[], meter: Meter):
   const { outcome, reading } = meter;
   // The label of a meter with a gauge names what works, and not what fails.
   const label = outcome.gauge ? getFigureTitle(outcome) : outcome.label;
-  const isPeak =
-    reading === 'amount' &&
-    rows.some((row) => read(replays, row, meter) !== read(replays, row, { outcome, reading: 'end' }));
-  return isPeak ? `${label} (peak)` : label;
+  const hasPeak = rows.some(({ replay }) => {
+    const { amount, end } = replays.measure(outcome, replay);
+    return amount !== end;
+  });
+  return hasPeak ? `${label} (${reading === 'end' ? 'at the end' : 'peak'})` : label;
 }
 
 function toCell(replays: Replays, row: PlayedRow, meter: Meter): Cell {
@@ -188,6 +196,13 @@ function findMark(
 function describeRow(replays: Replays, row: PlayedRow): string | undefined {
   const { fixId, changes, values, replay, effect, isStopped } = row;
   const text = fixId === undefined ? undefined : getFixText(replays, fixId);
+  // A run may lack the fault with which a fix loses work.
+  const mayDoHarm = replays.run.playground.outcomes.some(
+    (outcome) =>
+      isGrave(outcome) &&
+      row.setting?.option.worsens?.includes(outcome.id) &&
+      replays.measure(outcome, replay).amount === 0,
+  );
   const isReplaced = ({ name }: ParameterDescription) =>
     name in (changes ?? {}) &&
     replay.omitted.some(({ entries }) => entries.some(({ parameter }) => parameter === name));
@@ -195,6 +210,7 @@ function describeRow(replays: Replays, row: PlayedRow): string | undefined {
   return joinSentences(
     text && `${text.phrase ?? text.name}${text.term ? ` (“${text.term}”)` : ''}.`,
     values && `${values}.`,
+    text && mayDoHarm && `The cost: ${uncapitalize(getFirstSentence(text.price).replaceAll('`', ''))}`,
     replaced.length > 0 && `This replaces the run’s own change of ${formatList(replaced)}.`,
     isStopped && 'The work stays stopped.',
     effect && describeDoubt(effect),

@@ -43,6 +43,13 @@ test.for<{ name: string; steps: Step[]; second: number; links: object[]; causes:
     links: [{ ...threads('payments'), total: 18 }],
     causes: ['slowed payments'],
   },
+  {
+    name: 'a longer payment time',
+    steps: [[10, { do: 'set', parameter: 'paymentMs', value: 20_000 }]],
+    second: 28,
+    links: [threads('payments')],
+    causes: ['parameterChanged'],
+  },
   { name: 'a stall', steps: FAULTS.stall, second: 21, links: [threads('database')], causes: ['paused database'] },
   {
     name: 'a cold cache',

@@ -2,11 +2,13 @@ import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
 import { formatMs } from '#common/format/duration.ts';
 import { formatCounted } from '#common/format/format.ts';
 import type { OpenedLink } from '#engine/simulation/scenarios/linkFormat.ts';
+import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
+import { differingParameters } from '#engine/simulation/scenarios/scenario.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { asSentence } from '#engine/simulation/scenarios/validation.ts';
 import { getPermanentUrl } from '../../../state/absoluteUrl.ts';
 import { saveBookmark } from '../../../state/bookmarks.ts';
-import { getCurrentTitle } from '../../../state/catalogues.ts';
+import { getCurrentTitle, getLoadedPreset } from '../../../state/catalogues.ts';
 import { createAddress, createPublicLink, createTabLink, isTooLongForLink, toPublicRun } from '../../../state/links.ts';
 import { useLiveSession } from '../../../state/liveSession.ts';
 import { to } from '../../../state/route.ts';
@@ -134,9 +136,13 @@ function SavedEditor({ opening, source, siteMenu, onReplaced }: EditorProps) {
     report(isCopied ? 'Link copied.' : 'This browser can’t copy, so send the address of this page.');
   }
 
+  const setup = isPlaygroundPreset(scenario) ? getLoadedPreset(scenario.preset) : undefined;
+  const hasOwnNumbers = setup !== undefined && Object.keys(differingParameters(scenario, setup)).length > 0;
   const controls = (
     <>
-      <Button onClick={() => openOwnStory(createAddress(scenario, getView(scenario))!, key)}>Change the run</Button>
+      <Button onClick={() => openOwnStory(createAddress(scenario, getView(scenario))!, key, hasOwnNumbers)}>
+        Change the run
+      </Button>
       <Button
         kind="primary"
         icon={isTooLong ? <DownloadIcon /> : <LinkIcon />}

@@ -162,6 +162,12 @@ function Editor({ opened, original, atMs, onChange, children, ...frame }: Props 
     >
       <div className={styles.fields}>
         {limit && !progress && <p className={styles.stale}>{describeEventLimit(limit, adviseEarlierEnd)}</p>}
+        {story?.isLarge && (
+          <p className={styles.stale}>
+            This run is so large that we can replay it only a few times, so our draft says less. For a fuller one, press
+            “Change the run”, and divide your load and your capacity by the same number.
+          </p>
+        )}
         {staleCount > 1 && (
           <p className={styles.stale}>
             {`The run has changed, so check the ${staleCount} marked parts below. Readers won’t get them until you confirm them.`}

@@ -7,6 +7,7 @@ import type { Run } from './attempts.ts';
 import {
   countAll,
   countOpenCalls,
+  findRise,
   getRecentPeriod,
   listFaults,
   listQueryOrigins,
@@ -114,12 +115,8 @@ function listSources(origin: Origin, wait: Wait, run: Run): readonly TraceEntry[
 
 /** What made the site's own work harder to keep up with: more traffic, or fewer servers for it. */
 function listLoadChanges(wait: Wait, run: Run): readonly TraceEntry[] {
-  const { fromId, toId } = wait;
-  const usualRate = run.recorded.scenario.parameters.arrivalRatePerSecond;
-  const rise = [toId, fromId]
-    .map((id) => run.findChange('arrivalRatePerSecond', id))
-    .find((change) => change !== undefined && Number(change.data.value) > usualRate);
-  const servers = wait.isForThread ? listServers(getParametersAt(run, toId)) : [];
+  const rise = findRise('arrivalRatePerSecond', wait, run);
+  const servers = wait.isForThread ? listServers(getParametersAt(run, wait.toId)) : [];
   return [...(rise ? [rise] : []), ...new Set(servers.flatMap((server) => listFaults(BALANCER, server, wait, run)))];
 }
 

@@ -1,4 +1,4 @@
-import { formatDuration } from '#common/format/duration.ts';
+import { formatDuration, formatMs } from '#common/format/duration.ts';
 import { formatCount, formatCounted } from '#common/format/format.ts';
 import { formatFactor } from '#common/format/inWords.ts';
 import { joinSentences } from '#engine/narration/lostContact.ts';
@@ -15,7 +15,7 @@ import { HANG_FACTOR } from '../../model/userActions.ts';
 import type { Run } from './attempts.ts';
 import { followWait, isSelfSustaining, type Link, type Wait } from './chain.ts';
 import { findTrigger } from './outage.ts';
-import { getRecentPeriod, isIn, listFaults, type Origin, WORK_MICROS } from './work.ts';
+import { getRecentPeriod, isIn, listFaults, type Origin, WORK_MICROS, WORK_TIMES } from './work.ts';
 
 type Explanation = ExplanationSentence | undefined;
 
@@ -36,7 +36,12 @@ function explainCause(cause: AnyEntry, run: Run): ExplanationSentence {
   const [name, was] = [run.capitalisedName(address), end ? 'was' : 'has been'];
   if (kind === 'jobsImported')
     return say(`An import added ${formatCounted(data.count, 'job')} ${timeLink(cause)}.`, QUEUE);
-  if (kind === 'parameterChanged') return say(`The traffic ${was} ${data.value} requests/s ${period}.`, USERS);
+  if (kind === 'parameterChanged') {
+    const [part] = Object.entries(WORK_TIMES).find(([, setting]) => setting === data.name) ?? [];
+    if (part === undefined) return say(`The traffic ${was} ${data.value} requests/s ${period}.`, USERS);
+    const time = formatMs(Number(data.value));
+    return say(`${run.capitalisedName(part)} ${end ? 'needed' : 'has needed'} ${time} for each call ${period}.`, part);
+  }
   if (kind === 'slowed') {
     const isHanging = address === PAYMENTS && data.factor >= HANG_FACTOR;
     return say(`${name} ${was} ${isHanging ? 'hanging' : `${formatFactor(data.factor)} as slow`} ${period}.`, address);

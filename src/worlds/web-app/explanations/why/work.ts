@@ -3,8 +3,9 @@ import { findNetworkFault, findProcessFault, findSlowLinks } from '#engine/narra
 import { MICROS_PER_SECOND } from '#engine/simulation/kernel/time.ts';
 import type { Address, TraceEntry } from '#engine/simulation/kernel/types.ts';
 import { findSlowdown } from '../../../common/explanations/faultExplanations.ts';
+import type { Params } from '../../model/parameters.ts';
 import type { AttemptFields } from '../../model/protocol/facts.ts';
-import { CACHE, DATABASE, type Dependency, isAbandoned, type Query } from '../../model/protocol/messages.ts';
+import { CACHE, DATABASE, type Dependency, isAbandoned, PAYMENTS, type Query } from '../../model/protocol/messages.ts';
 import type { Entry } from '../../model/types.ts';
 import type { Run } from './attempts.ts';
 
@@ -28,6 +29,17 @@ export function getRecentPeriod(toId: number, run: Run): Period {
 
 export const isIn = ({ id }: Pick<TraceEntry, 'id'>, { fromId, toId }: Period): boolean => fromId <= id && id <= toId;
 
+/** By part, the setting for how long its work takes. */
+export const WORK_TIMES = { [PAYMENTS]: 'paymentMs', [DATABASE]: 'queryMs' } as const;
+
+/** The change with which a setting was above its starting value in a period. */
+export function findRise(name: keyof Params, { fromId, toId }: Period, run: Run): TraceEntry | undefined {
+  const usual = Number(run.recorded.scenario.parameters[name]);
+  return [toId, fromId]
+    .map((id) => run.findChange(name, id))
+    .find((change) => change !== undefined && Number(change.data.value) > usual);
+}
+
 /** The faults of a part, and of its link to a caller. */
 export function listFaults(caller: Address, part: Address, { fromId, toId }: Period, run: Run): readonly TraceEntry[] {
   const linkFault = [fromId, toId].map(
@@ -36,6 +48,7 @@ export function listFaults(caller: Address, part: Address, { fromId, toId }: Per
   return [
     findProcessFault(part, run, fromId, toId),
     findSlowdown(part, run, fromId, toId)?.start,
+    part === PAYMENTS || part === DATABASE ? findRise(WORK_TIMES[part], { fromId, toId }, run) : undefined,
     linkFault.find(Boolean),
   ].filter((fault) => fault !== undefined);
 }

@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { microsToMs } from '#engine/simulation/kernel/time.ts';
 import { writeLink } from '#engine/simulation/scenarios/link.ts';
@@ -65,4 +66,10 @@ it.each([
   const link = `#/${route}?s=sandbox-retries&r=3&do=set:failureProbability=0.8@7000&t=20000&e=7`;
   const { stdout } = await runCli(['run', link, ...options]);
   expect(JSON.parse(stdout).measures.deadLettered).toBe(count);
+});
+
+it('prints the table of fixes, but adds no field to the JSON', async () => {
+  const args = ['fixes', join(import.meta.dirname, '../cases/invoices.json')];
+  expect((await runCli(args)).stdout).toMatch(/ 302 +68 +12 +497$/m);
+  expect(Object.keys(JSON.parse((await runCli([...args, '--json'])).stdout))).toEqual(['failures']);
 });

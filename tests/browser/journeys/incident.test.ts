@@ -23,7 +23,7 @@ async function enter(within: Locator, texts: { readonly [label: string]: string 
 }
 
 for (const [name, device] of Object.entries({ laptop: LAPTOP, phone: PHONE }))
-  test(`a tech lead types an incident on a ${name}, and reaches its story’s editor`, async ({ open }) => {
+  test(`a tech lead types an incident on a ${name}, and adds a fix to its table`, async ({ open }) => {
     const { page } = await open('#/', device);
     const form = page.getByRole('region', { name: 'Controls', exact: true });
     const write = page.getByRole('link', { name: /^Write your story/ });
@@ -63,7 +63,22 @@ for (const [name, device] of Object.entries({ laptop: LAPTOP, phone: PHONE }))
     await write.click();
 
     await expect.poll(() => page.getByLabel('Headline', { exact: true }).inputValue()).not.toBe('');
+    const table = page.getByRole('region', { name: 'Table of fixes' });
+    await table.getByLabel('Add your own fix').selectOption({ label: 'Job timeout' });
+    await table.getByRole('button', { name: 'Add', exact: true }).click();
+    await table.getByRole('spinbutton', { name: 'Job timeout' }).fill('10 s');
+    await page.keyboard.press('Enter');
+    await table.getByRole('button', { name: /^Remove the row Idempotent/ }).click();
+    const ownRow = table.locator('[data-row="own"]', { hasText: '10' });
+    await expect.poll(() => ownRow.locator('[data-figure]:visible').count()).toBe(device === PHONE ? 3 : 4);
+    expect(await findAccessibilityViolations(page)).toEqual([]);
+    expect(await getHorizontalOverflow(page)).toBe(0);
+
+    await waitForIdle(page);
     const { stdout } = await runCli(['open', page.url()]);
     const { workers: _sameAsTheSetup, ...parameters } = INVOICES.parameters;
-    expect(JSON.parse(stdout)).toMatchObject({ parameters, script: INVOICES.script, story: { endMs: 400_000 } });
+    const story = { endMs: 400_000, rows: [{ jobTimeoutMs: 10_000 }], removedRows: ['fix:idempotent:on'] };
+    expect(JSON.parse(stdout)).toMatchObject({ parameters, script: INVOICES.script, story });
+    await button(page, 'Change the run').click();
+    expect(await field(form, 'Visibility timeout').inputValue()).toBe('30 s');
   });

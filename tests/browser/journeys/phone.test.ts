@@ -180,7 +180,7 @@ test('Why? shows the cause and a fix together, and can be lowered and raised', a
   );
   await page.getByRole('button', { name: 'Why?' }).tap();
   const help = page.locator('[data-why] [data-explanation="help"]');
-  await button(page, 'Try it').first().waitFor();
+  await page.locator('[data-fix-table]').waitFor();
   await expectInView(page.locator('[data-why] [data-explanation="why"]'));
   await expectInView(help);
   await expectInView(page.locator('[data-why] ol'));

@@ -326,7 +326,7 @@ test('on a phone, the cause shows before the offers in any set-up, and in a work
     await waitForIdle(page);
     await page.getByRole('region', { name: 'How it is doing' }).getByRole('button', { name: 'Why?' }).tap();
     const steps = page.locator('[data-why] ol');
-    const tryIt = button(page, 'Try it').first();
+    const tryIt = page.locator('[data-watch]').first();
     await Promise.all([steps.waitFor(), tryIt.waitFor()]);
     const { y, height } = (await steps.boundingBox())!;
     expect.soft(y + height, link).toBeLessThanOrEqual((await tryIt.boundingBox())!.y);

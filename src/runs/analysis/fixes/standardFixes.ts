@@ -1,13 +1,18 @@
-import { least } from 'd3-array';
+import { least, sort } from 'd3-array';
 import type { StandardFix } from '#engine/failures/failure.ts';
 import type { Parameters } from '#engine/simulation/kernel/types.ts';
-import { type FixSetting, getSettingCommands, isSwitch } from '#engine/simulation/scenarios/fixRows.ts';
+import {
+  type FixSetting,
+  getSettingCommands,
+  isSwitch,
+  listOtherSettings,
+} from '#engine/simulation/scenarios/fixRows.ts';
 import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
 import type { Playground } from '#worlds/common/picture/playground.ts';
 import { getPlaygrounds } from '#worlds/registry/setups.ts';
 import { getEffectiveChanges, getParametersBefore, isInForceFrom, toChanges } from './changes.ts';
 import type { Match } from './matches.ts';
-import { listSuitableSettings } from './suitableSettings.ts';
+import { isSuitable } from './suitableSettings.ts';
 import type { RunSummary } from './summary.ts';
 
 /** A standard fix, with the settings that it really changes in one run. */
@@ -24,7 +29,7 @@ const findSetup = ({ scenario }: RunSummary): Playground | undefined =>
 
 /**
  * A failure's fixes that weren't in force when the harm began, in the catalogue's order. In a playground, those that
- * have a suitable control come first, with that control's values, because a user can try them.
+ * have a control come first, because a user can try them. They have that control's values, if those suit the run.
  */
 export function listStandardFixes(
   { fixes = [] }: Match,
@@ -33,18 +38,22 @@ export function listStandardFixes(
   playground = findSetup(run),
 ): readonly ApplicableFix[] {
   const parameters = getParametersBefore(run.scenario, onsetMs);
-  const settings = playground ? listSuitableSettings({ ...run, playground }, parameters) : [];
+  const settings = playground ? listOtherSettings(playground.fixes, run.world, parameters) : [];
+  const suitable = settings.filter((setting) => isSuitable({ ...run, playground: playground! }, setting));
+  const controlledIds = new Set<string>();
   const applicable: ApplicableFix[] = [];
   for (const fix of fixes.flatMap((candidate) => candidate || [])) {
     const unused = settings.filter((setting) => !applicable.some((other) => other.setting === setting));
-    const setting = findControl(fix, unused, parameters);
+    const control = findControl(fix, unused, parameters);
+    if (control) controlledIds.add(fix.id);
+    const setting = suitable.find((other) => other === control);
     const changes = getEffectiveChanges(
-      setting ? toChanges(getSettingCommands(setting, parameters)) : withControlValues(fix, settings, parameters),
+      setting ? toChanges(getSettingCommands(setting, parameters)) : withControlValues(fix, suitable, parameters),
       run,
     );
     if (!isInForceFrom(run.scenario, changes, onsetMs)) applicable.push({ ...fix, changes, setting });
   }
-  return [...applicable.filter(({ setting }) => setting), ...applicable.filter(({ setting }) => !setting)];
+  return sort(applicable, ({ id }) => !controlledIds.has(id));
 }
 
 /** A fix of several parts has the values of the control for any of them, so that the control can show it. */

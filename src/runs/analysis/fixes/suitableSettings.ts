@@ -1,5 +1,5 @@
 import type { Parameters } from '#engine/simulation/kernel/types.ts';
-import { type FixSetting, listOtherSettings } from '#engine/simulation/scenarios/fixRows.ts';
+import type { FixSetting } from '#engine/simulation/scenarios/fixRows.ts';
 import { getDefaultParameters } from '#engine/simulation/scenarios/parameters.ts';
 import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
 import type { Scenario, World } from '#engine/simulation/scenarios/types.ts';
@@ -24,9 +24,6 @@ function hasOwnNumbers(run: Run): boolean {
   );
 }
 
-/** The controls under *Fix it* that we can recommend. One with a fixed number doesn't suit somebody's own numbers. */
-export function listSuitableSettings(run: Run, parameters: Parameters): readonly FixSetting[] {
-  const settings = listOtherSettings(run.playground.fixes, run.world, parameters);
-  const hasNumber = ({ option }: FixSetting) => Object.values(option.values).some((value) => typeof value === 'number');
-  return hasOwnNumbers(run) ? settings.filter((setting) => !hasNumber(setting)) : settings;
-}
+/** Whether we can recommend a control under *Fix it*. One with a fixed number doesn't suit somebody's own numbers. */
+export const isSuitable = (run: Run, { option }: FixSetting): boolean =>
+  Object.values(option.values).every((value) => typeof value !== 'number') || !hasOwnNumbers(run);

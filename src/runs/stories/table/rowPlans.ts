@@ -1,11 +1,17 @@
 import { sort } from 'd3-array';
 import { microsToMs } from '#engine/simulation/kernel/time.ts';
 import type { Parameters } from '#engine/simulation/kernel/types.ts';
-import { type FixSetting, getSettingCommands, getSettingName, isSwitch } from '#engine/simulation/scenarios/fixRows.ts';
+import {
+  type FixSetting,
+  getSettingCommands,
+  getSettingName,
+  isSwitch,
+  listOtherSettings,
+} from '#engine/simulation/scenarios/fixRows.ts';
 import { formatParameterValue } from '#engine/simulation/scenarios/formatParameter.ts';
 import { sortedJson } from '#engine/simulation/scenarios/json.ts';
 import { getEffectiveChanges, toChanges } from '../../analysis/fixes/changes.ts';
-import { listSuitableSettings } from '../../analysis/fixes/suitableSettings.ts';
+import { isSuitable } from '../../analysis/fixes/suitableSettings.ts';
 import { nameAction, nameActions } from '../actionPhrases.ts';
 import type { Action } from '../actions.ts';
 import { helps, isAimedAt } from '../effects.ts';
@@ -61,12 +67,15 @@ const isSame = (a: Parameters, b: Parameters): boolean => sortedJson(a) === sort
 /** What each control under *Fix it* would change, if its values suit the run. */
 function listControls({ run }: Replays): readonly Fix[] {
   const { parameters } = run.scenario;
-  return listSuitableSettings(run, parameters).map((setting) => ({
-    id: `fix:${setting.row.id}:${setting.option.id}`,
-    changes: getEffectiveChanges(toChanges(getSettingCommands(setting, parameters)), run),
-    fixId: setting.option.fixIds?.[0],
-    setting,
-  }));
+  const settings = listOtherSettings(run.playground.fixes, run.world, parameters);
+  return settings
+    .filter((setting) => isSuitable(run, setting))
+    .map((setting) => ({
+      id: `fix:${setting.row.id}:${setting.option.id}`,
+      changes: getEffectiveChanges(toChanges(getSettingCommands(setting, parameters)), run),
+      fixId: setting.option.fixIds?.[0],
+      setting,
+    }));
 }
 
 /** The named failure's fixes, those that help first, and then the other controls that are meant for the harm. */

@@ -48,7 +48,7 @@ test.for<{ name: string; steps: Step[]; second: number; links: object[]; causes:
     steps: [[10, { do: 'set', parameter: 'paymentMs', value: 20_000 }]],
     second: 28,
     links: [threads('payments')],
-    causes: ['parameterChanged'],
+    causes: ['parameterChanged script'],
   },
   { name: 'a stall', steps: FAULTS.stall, second: 21, links: [threads('database')], causes: ['paused database'] },
   {

@@ -234,8 +234,8 @@ describe('an invalid link gives a one-sentence error', () => {
     [good.slice(0, good.indexOf('&d=') + 8), 'the link was cut off on the way: its end is missing'],
     [`${good}x`, 'the link has 1 characters too many at its end'],
     [
-      good.replace('d=1.', 'd=6.'),
-      'the link is of format 6, which a newer version of Lockstep wrote: this version reads format 5',
+      good.replace('d=1.', 'd=7.'),
+      'the link is of format 7, which a newer version of Lockstep wrote: this version reads format 6',
     ],
     [`#/play?s=evening&t=%E0%A4`, 'the link was damaged on the way: it contains a % that encodes nothing'],
     [`#/play?s=${'a'.repeat(20_000)}`, 'the link is 20009 characters long: expected at most 20000'],

@@ -255,7 +255,7 @@ test.each([
   { name: 'an empty file', text: '', where: 'format' },
   { name: 'a scenario', text: '{"format":1,"preset":"naive"}', where: 'format' },
   { name: 'a file that is cut off', text: TEXT.slice(0, -20), where: 'syntax' },
-  { name: 'a newer version', text: toText(ROOM, 6), where: 'version' },
+  { name: 'a newer version', text: toText(ROOM, 7), where: 'version' },
   { name: 'too many bytes', text: TEXT.padEnd(MAX_WORK_BYTES + 1), where: 'size' },
   { name: 'too many items', text: toText({ 'lockstep.dares': Array(MAX_WORK_ITEMS).fill('a') }), where: 'size' },
   { name: 'a room’s key', ...withEntry('lockstep.lead.room', 'key') },

@@ -10,6 +10,7 @@ import {
   reloadWhenIdle,
   test,
   waitForIdle,
+  waitForPlayer,
 } from '../../support/journey.ts';
 import { runCli } from '../../support/runCli.ts';
 
@@ -79,6 +80,15 @@ for (const [name, device] of Object.entries({ laptop: LAPTOP, phone: PHONE }))
     const { workers: _sameAsTheSetup, ...parameters } = INVOICES.parameters;
     const story = { endMs: 400_000, rows: [{ jobTimeoutMs: 10_000 }], removedRows: ['fix:idempotent:on'] };
     expect(JSON.parse(stdout)).toMatchObject({ parameters, script: INVOICES.script, story });
+    const editorUrl = page.url();
     await button(page, 'Change the run').click();
     expect(await field(form, 'Visibility timeout').inputValue()).toBe('30 s');
+
+    const { page: reader } = await open(new URL(editorUrl).hash, device);
+    await button(reader, 'Watch it with longer visibility timeout').click();
+    while ((await reader.locator('[data-story="comparison"]').count()) === 0) await reader.keyboard.press('PageDown');
+    await reader.locator('[data-row="own"] a').press('Enter');
+    await waitForPlayer(reader);
+    const watched = JSON.parse((await runCli(['open', reader.url()])).stdout);
+    expect(watched).toMatchObject({ parameters: { ...parameters, jobTimeoutMs: 10_000 }, story: { stale: true } });
   });

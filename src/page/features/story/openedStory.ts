@@ -2,6 +2,8 @@ import { formatCounted } from '#common/format/format.ts';
 import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
 import { hasUnfinishedBet, UNTITLED, withholdExplanations } from '#engine/simulation/scenarios/authorsText.ts';
 import type { LinkView, OpenedLink } from '#engine/simulation/scenarios/linkFormat.ts';
+import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
+import { differingParameters } from '#engine/simulation/scenarios/scenario.ts';
 import type { AnswerOption, Scenario, Stop } from '#engine/simulation/scenarios/types.ts';
 import { getValidStops, hasPresetStops } from '#runs/playback/stops.ts';
 import { type StoryRequest, toStoryRequest } from '#runs/stories/storyRequest.ts';
@@ -59,6 +61,12 @@ export function listOwnStops({ scenario, isPlayground }: OpenedStory): readonly 
 /** Whether anyone but Lockstep's drafter has told it. */
 export const isAuthored = (opened: OpenedStory): boolean =>
   opened.scenario.story !== undefined || listOwnStops(opened) !== undefined;
+
+/** Whether a setup's run starts with other settings than the setup's own. */
+export function hasOwnStart(scenario: Scenario): boolean {
+  const setup = isPlaygroundPreset(scenario) ? getLoadedPreset(scenario.preset) : undefined;
+  return setup !== undefined && Object.keys(differingParameters(scenario, setup)).length > 0;
+}
 
 /** The title, unless the run got it from its preset. */
 export const findOwnHeadline = ({ title, preset }: Scenario): string | undefined =>

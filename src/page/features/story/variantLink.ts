@@ -1,11 +1,12 @@
 import { microsToMs } from '#engine/simulation/kernel/time.ts';
-import { withoutStory } from '#engine/simulation/scenarios/authorsText.ts';
+import { EMPTY_STORY, withoutStory } from '#engine/simulation/scenarios/authorsText.ts';
 import type { LinkView } from '#engine/simulation/scenarios/linkFormat.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { findReplacedSettings } from '#runs/playback/editableScenario.ts';
 import type { RowRun } from '#runs/stories/table/fixTable.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
 import { createLink, isTooLongForLink } from '../../state/links.ts';
+import { hasOwnStart } from './openedStory.ts';
 
 /** The link that plays another version of a story's run in the playground. Undefined if it would be too long. */
 export function createVariantLink(
@@ -21,10 +22,15 @@ export function createVariantLink(
   };
   const untilMs = Math.max(scenario.untilMs, script.at(-1)?.atMs ?? 0);
   const variant = { ...scenario, parameters: parameters ?? scenario.parameters, script, untilMs };
-  return createLink(withoutStory(variant, getLoadedPreset(scenario.preset)), {
-    panel,
-    theme,
-    ...(tried && { tried }),
-    viewMs: microsToMs(watchMicros),
-  });
+  // Only in a story do the meters treat the starting numbers as normal.
+  const normalDay = scenario.story && hasOwnStart(variant) && { story: EMPTY_STORY };
+  return createLink(
+    { ...withoutStory(variant, getLoadedPreset(scenario.preset)), ...normalDay },
+    {
+      panel,
+      theme,
+      ...(tried && { tried }),
+      viewMs: microsToMs(watchMicros),
+    },
+  );
 }

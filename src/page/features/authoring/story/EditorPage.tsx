@@ -2,13 +2,11 @@ import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
 import { formatMs } from '#common/format/duration.ts';
 import { formatCounted } from '#common/format/format.ts';
 import type { OpenedLink } from '#engine/simulation/scenarios/linkFormat.ts';
-import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
-import { differingParameters } from '#engine/simulation/scenarios/scenario.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { asSentence } from '#engine/simulation/scenarios/validation.ts';
 import { getPermanentUrl } from '../../../state/absoluteUrl.ts';
 import { saveBookmark } from '../../../state/bookmarks.ts';
-import { getCurrentTitle, getLoadedPreset } from '../../../state/catalogues.ts';
+import { getCurrentTitle } from '../../../state/catalogues.ts';
 import { createAddress, createPublicLink, createTabLink, isTooLongForLink, toPublicRun } from '../../../state/links.ts';
 import { useLiveSession } from '../../../state/liveSession.ts';
 import { to } from '../../../state/route.ts';
@@ -22,7 +20,7 @@ import { usePageTitle } from '../../../ui/usePageTitle.ts';
 import { readScreenState } from '../../screens/screenHistory.ts';
 import { writeRunFile } from '../../share/runFile.ts';
 import { openOwnStory } from '../../story/editStory.ts';
-import { describeOmissions, openStory } from '../../story/openedStory.ts';
+import { describeOmissions, hasOwnStart, openStory } from '../../story/openedStory.ts';
 import { EDITOR_STATE_KEY } from '../../story/stateKeys.ts';
 import { WithWorld } from '../../story/WithWorld.tsx';
 import { UnsavedText } from '../../versions/UnsavedText.tsx';
@@ -136,11 +134,9 @@ function SavedEditor({ opening, source, siteMenu, onReplaced }: EditorProps) {
     report(isCopied ? 'Link copied.' : 'This browser can’t copy, so send the address of this page.');
   }
 
-  const setup = isPlaygroundPreset(scenario) ? getLoadedPreset(scenario.preset) : undefined;
-  const hasOwnNumbers = setup !== undefined && Object.keys(differingParameters(scenario, setup)).length > 0;
   const controls = (
     <>
-      <Button onClick={() => openOwnStory(createAddress(scenario, getView(scenario))!, key, hasOwnNumbers)}>
+      <Button onClick={() => openOwnStory(createAddress(scenario, getView(scenario))!, key, hasOwnStart(scenario))}>
         Change the run
       </Button>
       <Button

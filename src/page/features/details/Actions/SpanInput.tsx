@@ -48,7 +48,6 @@ export function SpanInput({ field, name, onCommit }: SpanInputProps) {
           required={field.placeholder === undefined}
           // A phone's decimal keyboard has neither a minus sign nor letters for a unit.
           inputMode={field.min < 0 || field.kind ? 'text' : 'decimal'}
-          autoCapitalize="none"
           autoComplete="off"
           spellCheck={false}
           placeholder={field.placeholder}

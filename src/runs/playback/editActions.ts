@@ -15,7 +15,6 @@ import {
   withEntriesDisabled,
   withEntriesReplaced,
   withEntryEnabled,
-  withStartParameter,
   withTriedMove,
 } from './editableScenario.ts';
 import { describeMissedCommand, getMissedCommands, isIssuedByEntry } from './folds.ts';
@@ -35,7 +34,7 @@ type EditActions = Pick<
   | 'perform'
   | 'performAll'
   | 'setParameter'
-  | 'setStartParameter'
+  | 'editFromStart'
   | 'setSeed'
   | 'setRule'
   | 'write'
@@ -207,8 +206,8 @@ export function createEditActions(core: SessionCore): EditActions {
       restartWith(withParameter(withoutLogReplay, name, value));
     },
 
-    setStartParameter(name, value) {
-      const next = withStartParameter(recording.current, name, value);
+    editFromStart(edit) {
+      const next = edit(recording.current);
       if (!validate(next.scenario)) return;
       applyEdit(next);
       core.seek({ toMicros: recording.openingMicros }, { previousRun: undefined, notice: undefined });

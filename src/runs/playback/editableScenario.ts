@@ -1,6 +1,5 @@
 import { microsToMs, msToMicros } from '#engine/simulation/kernel/time.ts';
-import type { Command, Json, Micros } from '#engine/simulation/kernel/types.ts';
-import { EMPTY_STORY } from '#engine/simulation/scenarios/authorsText.ts';
+import type { Command, Micros } from '#engine/simulation/kernel/types.ts';
 import { sortedJson } from '#engine/simulation/scenarios/json.ts';
 import type { TriedMove } from '#engine/simulation/scenarios/linkFormat.ts';
 import type { Scenario, ScenarioEntry } from '#engine/simulation/scenarios/types.ts';
@@ -31,13 +30,13 @@ export function toEditableScenario(scenario: Scenario): EditableScenario {
 type Entry = { readonly entry: ScenarioEntry; readonly own: boolean; readonly isOn: boolean };
 
 /** All entries in order, enabled and disabled. */
-function getAllEntries({ scenario, own, off }: EditableScenario): readonly Entry[] {
+export function getAllEntries({ scenario, own, off }: EditableScenario): readonly Entry[] {
   const all: Entry[] = scenario.script.map((entry, index) => ({ entry, own: own[index]!, isOn: true }));
   for (const { place, ...disabled } of off) all.splice(place, 0, { ...disabled, isOn: false });
   return all;
 }
 
-function fromAllEntries(state: EditableScenario, all: readonly Entry[]): EditableScenario {
+export function fromAllEntries(state: EditableScenario, all: readonly Entry[]): EditableScenario {
   const { scenario, isPlayground, tried, scheduledMs } = state;
   const enabled = all.filter(({ isOn }) => isOn);
   return {
@@ -124,19 +123,6 @@ export function withEntriesDisabled(state: EditableScenario, indexes: ReadonlySe
 export function withEntryEnabled(state: EditableScenario, place: number): EditableScenario {
   const all = getAllEntries(state);
   return fromAllEntries(state, all.with(place, { ...all[place]!, isOn: true }));
-}
-
-/** Changes a number of the normal day, which only a story has. The entries that bring the old number back follow. */
-export function withStartParameter(state: EditableScenario, name: string, value: Json): EditableScenario {
-  const { scenario } = state;
-  const all = getAllEntries(state);
-  const changes = all.filter(({ entry }) => entry.do === 'set' && entry.parameter === name);
-  const returns = changes.slice(1).filter(({ entry }) => entry.value === scenario.parameters[name]);
-  const parameters = { ...scenario.parameters, [name]: value };
-  return fromAllEntries(
-    { ...state, scenario: { ...scenario, parameters, story: scenario.story ?? EMPTY_STORY }, tried: undefined },
-    all.map((item) => (returns.includes(item) ? { ...item, entry: { ...item.entry, value } } : item)),
-  );
 }
 
 /** Replaces the script entries with these indexes, whose `own` flag the new ones inherit. Without any, it adds the user's. */

@@ -57,7 +57,7 @@ export function withRemoteControl(local: SessionActions, getRemote: () => Remote
     setSpeed: guard(local.setSpeed),
     restart: guard(local.restart),
     seekToFrontier: guard(local.seekToFrontier),
-    setStartParameter: guard(local.setStartParameter),
+    editFromStart: guard(local.editFromStart),
     setSeed: guard(local.setSeed),
     setRule: guard(local.setRule),
     changeSide: guard(local.changeSide),

@@ -239,8 +239,8 @@ export type SessionActions = {
   toggleArmed(button: PlaygroundButton, actor?: string): void;
   /** At frontier 0 it changes `parameters`; later it is a `set` entry. Call it once, at the end of a drag. */
   setParameter(name: string, value: Json): void;
-  /** Changes a number of the story's normal day, and starts the run again with the same actions. */
-  setStartParameter(name: string, value: Json): void;
+  /** Makes any edit as one undo step, and returns to the opening. */
+  editFromStart(edit: (state: EditableScenario) => EditableScenario): void;
   setSeed(seed: number): void;
   /**
    * Replaces the rule's recorded decisions and stays at the same time. If the code differs, the previous run is saved

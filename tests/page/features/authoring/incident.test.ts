@@ -5,6 +5,7 @@ import { checkChange } from '#engine/simulation/scenarios/scriptValidation.ts';
 import { readSlider } from '#engine/simulation/scenarios/sliders.ts';
 import { listActionChoices } from '#page/features/authoring/incident/actionChoices.ts';
 import { addAction } from '#page/features/authoring/incident/addAction.ts';
+import { setStartParameter } from '#page/features/authoring/incident/setStartParameter.ts';
 import { listSettings, toSettingField } from '#page/features/authoring/incident/settingFields.ts';
 import { formatField, parseValue } from '#page/features/details/Actions/typedField.ts';
 import { getUsualParameters } from '#page/features/session/usualParameters.ts';
@@ -84,7 +85,7 @@ function openIncident(setup: string, numbers: Parameters = {}) {
   const run = startIncident(setup);
   // A clock that stands still lets every seek arrive immediately.
   const session = createSession({ world: run.world, scenario: run.scenario, now: () => 0 });
-  for (const [name, value] of Object.entries(numbers)) session.getState().setStartParameter(name, value);
+  for (const [name, value] of Object.entries(numbers)) setStartParameter(session, name, value);
   function add(label: string, typedMs: number, value?: number): boolean | undefined {
     const choice = listActionChoices(run).find((one) => one.label === label)!;
     let result: boolean | undefined;
@@ -114,8 +115,8 @@ describe('an incident', () => {
 
   it('keeps its actions when a normal number changes, and recovers to the new number', () => {
     const { session, getScenario } = openInvoices();
-    session.getState().setStartParameter('dependencyMs', 40_000);
-    session.getState().setStartParameter('dependencyMs', 500);
+    setStartParameter(session, 'dependencyMs', 40_000);
+    setStartParameter(session, 'dependencyMs', 500);
     expect(getScenario().script.map(({ value }) => value)).toEqual([40_000, 12, 500]);
   });
 

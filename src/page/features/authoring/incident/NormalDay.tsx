@@ -13,6 +13,7 @@ import { useSessionStore } from '../../session/useSession.ts';
 import { NameFields } from '../NameFields.tsx';
 import { checkHealth, type Health } from './health.ts';
 import styles from './Incident.module.css';
+import { setStartParameter } from './setStartParameter.ts';
 import { listSettings, toSettingField } from './settingFields.ts';
 
 const SLICE_MS = 5;
@@ -50,7 +51,7 @@ function Setting({ run: { world, scenario }, parameter }: { readonly run: Run; r
     if (!typed.ok) return typed.problem.sentence;
     const checked = checkChange(world, withParameter(scenario, name, typed.value!));
     if (!checked.ok) return `${label}: ${checked.problem.sentence}.`;
-    if (typed.value !== value) session.getState().setStartParameter(name, typed.value!);
+    if (typed.value !== value) setStartParameter(session, name, typed.value!);
   }
   return (
     <div className={styles.setting} title={sentence}>

@@ -14,7 +14,7 @@ it('says what a suggested fix is, and returns to the controls after Try it, even
   await finishSeek();
   act(() => openCard(getSession(), { kind: 'job', id: 70 }));
   act(() => askAboutScore(getSession()));
-  const title = await screen.findByText('Policy: Work stealing');
+  const title = await screen.findByRole('heading', { name: 'Policy: Work stealing' });
   const offer = title.closest<HTMLElement>('[data-offer]')!;
   expect(offer.querySelector('[data-purpose]')).not.toBeEmptyDOMElement();
   fireEvent.click(within(offer).getByRole('button', { name: 'Try it' }));

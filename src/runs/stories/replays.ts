@@ -113,12 +113,14 @@ export class Replays {
     const moments = [this.openingMicros, ...grid, ...allActions.map(({ atMicros }) => atMicros - 1), endMicros];
     this.times = [...new Set(moments)].filter((micros) => micros >= this.openingMicros).sort((a, b) => a - b);
     this.reader = this.simulate(Number.POSITIVE_INFINITY);
-    const missed = new Set<string>();
+    const missed = new Set<ScenarioEntry | undefined>();
     this.actual = this.playActual((entry) => {
-      if (isKind(entry, 'commandMissed'))
-        missed.add(sortedJson({ atMs: microsToMs(entry.atMicros), ...entry.data.command }));
+      if (!isKind(entry, 'commandMissed')) return;
+      const key = sortedJson({ atMs: microsToMs(entry.atMicros), ...entry.data.command });
+      // Of equal commands at one instant, the first may have hit.
+      missed.add(scenario.script.findLast((other) => !missed.has(other) && sortedJson(other) === key));
     });
-    this.actions = allActions.filter(({ entries }) => entries.some((entry) => !missed.has(sortedJson(entry))));
+    this.actions = allActions.filter(({ entries }) => entries.some((entry) => !missed.has(entry)));
     this.cost = this.actual.last.eventCount + SAMPLE_COST * this.times.length;
     const isEdited = scenario.story !== undefined && !isOngoing;
     this.wholeBudget = clamp(isEdited ? EDITED_REPLAYS * this.cost : 0, EVENT_BUDGET, MAX_BUDGET);

@@ -120,3 +120,10 @@ it('drafts at most eight rows, and groups the minor actions', () => {
   expect(rows.length).toBeLessThanOrEqual(8);
   expect(rows.map(({ id }) => id)).toContain('without:others');
 });
+
+it('has a row for the one of two equal actions that had an effect', () => {
+  const { rows } = tabulateRequest(
+    requestLink('#/story?s=sandbox-retries&do=crash:worker-1@9000,crash:worker-1@9000&t=12000&e=7'),
+  );
+  expect(rows.filter(({ kind }) => kind === 'without')).toHaveLength(1);
+});

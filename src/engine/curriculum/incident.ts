@@ -29,7 +29,13 @@ export type FaultStep = { readonly at: number } & (
   | { readonly restart: true }
 );
 
-export type OptionVerdict = 'fixes' | 'helps' | 'fails';
+/** A `half` is one move of a pair that works. It stays in force, and a second alert asks for the other. */
+export type OptionVerdict = 'fixes' | 'half' | 'helps' | 'fails';
+
+/** By remedy. The sentence says why it worked, only helped or failed in this run. */
+export type Options<RemedyId extends string = string> = {
+  readonly [Id in RemedyId | 'nothing']?: readonly [verdict: OptionVerdict, sentence: string];
+};
 
 export type Incident<W extends WorldTypes = WorldTypes, RemedyId extends string = string> = {
   readonly id: string;
@@ -47,7 +53,7 @@ export type Incident<W extends WorldTypes = WorldTypes, RemedyId extends string 
     /** Only the symptom: "Clients are timing out". */
     readonly text: string;
     readonly outcomeId: string;
-    /** It fires when the meter reaches this. */
+    /** It fires when the meter reaches this. For a meter with a gauge, that's the share that fails, in percent. */
     readonly threshold: number;
     /** The run goes on for this long before it pauses, so that the picture has its evidence. */
     readonly delay?: number;
@@ -61,8 +67,10 @@ export type Incident<W extends WorldTypes = WorldTypes, RemedyId extends string 
   /** The debrief ends with this. */
   readonly afterword?: string;
   readonly seeds: readonly number[];
-  /** Three or four, by remedy. The sentence says why it worked, only helped or failed in this run. */
-  readonly options: { readonly [Id in RemedyId | 'nothing']?: readonly [verdict: OptionVerdict, sentence: string] };
+  /** Three or four. */
+  readonly options: Options<RemedyId>;
+  /** After each `half`: what is still wrong at the end of its try, and what the other options then do. */
+  readonly secondMoves?: { readonly [Id in RemedyId]?: { readonly clue: string; readonly options: Options<RemedyId> } };
 };
 
 export type Deck<W extends WorldTypes = WorldTypes, RemedyId extends string = string> = {

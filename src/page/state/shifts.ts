@@ -1,5 +1,13 @@
 import { isObject } from '#common/utils/values.ts';
-import { areValidTries, type Deal, type Experience, isShiftSolved, isSolved, type Tries } from '#runs/on-call/shift.ts';
+import {
+  areValidTries,
+  type Deal,
+  type Experience,
+  hasWrongMove,
+  isShiftSolved,
+  isSolved,
+  type Tries,
+} from '#runs/on-call/shift.ts';
 import { formatShift, type LinkedShift, readShiftLink } from '#runs/on-call/shiftLink.ts';
 import { isString, readStored, subscribeToStorage, useIsUnsaved, useStored, writeStored } from './storage.ts';
 
@@ -135,7 +143,7 @@ export function startShift(deals: readonly Deal[], room?: string): void {
   });
 }
 
-/** The first try decides whether the incident counts as missed. */
+/** An incident counts as missed once this play has a wrong move in it. */
 export function chooseOption(deals: readonly Deal[], optionId: string): void {
   const progress = readProgress(deals);
   if (progress?.screen !== 'alert') return;
@@ -143,11 +151,10 @@ export function chooseOption(deals: readonly Deal[], optionId: string): void {
   const own = [...progress.tries.at(-1)!, optionId];
   if (!areValidTries(deal, own)) return;
   saveProgress(deals, { ...progress, tries: progress.tries.with(-1, own), screen: 'try' });
-  if (own.length > 1) return;
   const { seen, missed } = readExperience();
   const otherMissed = missed.filter((id) => id !== deal.incidentId);
   writeStored(SEEN_KEY, [...new Set([...seen, deal.incidentId])]);
-  writeStored(MISSED_KEY, isSolved(deal, own) ? otherMissed : [...otherMissed, deal.incidentId]);
+  writeStored(MISSED_KEY, hasWrongMove(deal, own) ? [...otherMissed, deal.incidentId] : otherMissed);
 }
 
 /** From a try to its debrief or back to the alert, and from a debrief to the next incident or the result. */

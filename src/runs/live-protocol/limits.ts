@@ -24,9 +24,9 @@ export const LIVE_LIMITS = {
   maxScores: 8,
   maxScoreSeconds: 99_999,
   /** Maximum number of shifts of *On call* per participant, of incidents in each, and of tries at each incident. */
-  maxShifts: 6,
+  maxShifts: 7,
   maxIncidents: 3,
-  maxTries: 4,
+  maxTries: 7,
   /** Maximum number of goals' settings per participant, and of tried values for each. */
   maxSettings: 32,
   maxTriedValues: 12,

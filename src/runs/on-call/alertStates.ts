@@ -2,13 +2,16 @@ import type { Incident } from '#engine/curriculum/incident.ts';
 import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { isLevel, isTrouble } from '../stories/harms.ts';
 import { TICKS_PER_SECOND } from './incidentRun.ts';
-import { markHarm, readSeries, type Try } from './tries.ts';
+import { markHarm, readFailingSeries, readSeries, type Try } from './tries.ts';
 
-/** `quiet`: the alert's text isn't true at this moment, but the harm may return. */
-export type AlertState = 'firing' | 'quiet' | 'stopped';
+/** `eased` and `quiet`: the alert's text isn't true at this moment, but some harm goes on, or it may return. */
+export type AlertState = 'firing' | 'eased' | 'quiet' | 'stopped';
 
 /** A harm must stay away for this long before a player can see that it has stopped. */
 const SETTLE_TICKS = 2 * TICKS_PER_SECOND;
+
+/** With fewer failures, a site isn't down. */
+const MIN_DOWN_PERCENT = 50;
 
 /** A change has shown its effect once the run without it has had more harm. */
 function findShownStopIndex(outcome: Outcome, { stopIndex, series }: Try, unattended: Try): number | undefined {
@@ -38,5 +41,11 @@ export function listAlertStates(
     const wasHigh = series.slice(Math.max(0, index - TICKS_PER_SECOND), index + 1).some(isHigh);
     return wasHigh && series.slice(index, index + TICKS_PER_SECOND).some(isHigh);
   }
-  return series.map((_, index) => (index >= stopIndex ? 'stopped' : isTrue(index) ? 'firing' : 'quiet'));
+  const failing = outcome.gauge && readFailingSeries(run, outcome);
+  function getState(index: number): AlertState {
+    if (index >= stopIndex) return 'stopped';
+    if (failing === undefined) return isTrue(index) ? 'firing' : 'quiet';
+    return failing[index]! >= MIN_DOWN_PERCENT ? 'firing' : failing[index]! > 0 ? 'eased' : 'quiet';
+  }
+  return series.map((_, index) => getState(index));
 }

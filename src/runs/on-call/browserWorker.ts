@@ -1,6 +1,6 @@
 import { playIncident } from './playIncident.ts';
-import type { Deal } from './shift.ts';
+import type { Stage } from './shift.ts';
 
 /** Handles a message of the Web Worker that plays a shift's incidents. */
-export const handleMessage = ({ id, ...deal }: Deal & { readonly id: number }): void =>
-  self.postMessage({ id, played: playIncident(deal) });
+export const handleMessage = ({ id, ...stage }: Stage & { readonly id: number }): void =>
+  self.postMessage({ id, played: playIncident(stage) });

@@ -12,7 +12,7 @@ import type { Run } from '../forks/gestures.ts';
 import type { MetricSample } from '../playback/metricSamples.ts';
 import { getExtendedUntilMs, viewingToMicros } from '../playback/playground.ts';
 import { getPressCommands } from '../playback/pressCommands.ts';
-import { readFigure, takeSample } from '../playback/scoreboard.ts';
+import { readFailingPercent, readFigure, takeSample } from '../playback/scoreboard.ts';
 import { selectPlayground } from '../playback/selectPlayground.ts';
 
 /* An incident is played in ticks of viewing time, from its setup's opening. */
@@ -27,12 +27,12 @@ export type IncidentRun = Run & {
   /** The meters at every tick. */
   readonly samples: readonly MetricSample[];
   readonly faultMicros: Micros;
-  /** The sample at which the run pauses for the player. */
+  /** The sample at which the run pauses for the player's last move. */
   readonly alertIndex: number;
 };
 
-/** Plays an incident, and changes some settings at its alert. It throws if the alert never fires. */
-export function runIncident(incident: Incident, seed: number, changes: Parameters): IncidentRun {
+/** Plays an incident with a move at each alert. The second alert ends the first move's try. It throws if no alert fires. */
+export function runIncident(incident: Incident, seed: number, moves: readonly Parameters[]): IncidentRun {
   const preset = catalogue.presets.find(({ preset }) => preset === incident.setup)!;
   const scenario: Scenario = {
     ...preset,
@@ -63,14 +63,17 @@ export function runIncident(incident: Incident, seed: number, changes: Parameter
   let faultTick = toTicks(FAULT_SECOND);
   let faultMicros: Micros | undefined;
   let alertIndex: number | undefined;
-  for (let tick = 0; alertIndex === undefined || tick <= alertIndex + tryTicks; tick++) {
+  for (let tick = 0; alertIndex === undefined || tick <= alertIndex + moves.length * tryTicks; tick++) {
     simulation.runUntil(toMicros(tick));
     samples.push(takeSample(world, playground.outcomes, simulation));
-    const hasFired = readFigure(outcome, { from: samples[0]!, to: samples.at(-1)! }) >= threshold;
+    const to = samples.at(-1)!;
+    const figure = outcome.gauge ? readFailingPercent(outcome, to) : readFigure(outcome, { from: samples[0]!, to });
+    const hasFired = figure >= threshold;
     if (hasFired && faultMicros !== undefined) alertIndex ??= tick + toTicks(delay);
     if (alertIndex === undefined && tick > toTicks(MAX_ALERT_SECOND))
       throw new Error(`The alert of ${incident.id} doesn’t fire with seed ${seed}.`);
-    if (tick === alertIndex) perform(simulation, script, toCommands(changes));
+    const move = alertIndex === undefined ? undefined : moves[(tick - alertIndex) / tryTicks];
+    if (move) perform(simulation, script, toCommands(move));
 
     while (steps[0] && tick >= faultTick + toTicks(steps[0].at)) {
       const commands = findCommands(steps[0], playground, simulation.view);
@@ -92,7 +95,7 @@ export function runIncident(incident: Incident, seed: number, changes: Parameter
     playground,
     samples,
     faultMicros: faultMicros!,
-    alertIndex,
+    alertIndex: alertIndex + (moves.length - 1) * tryTicks,
   };
 }
 

@@ -16,9 +16,9 @@ import { isLevel } from '../stories/harms.ts';
 import { getFixText } from '../stories/help.ts';
 import type { Chart } from '../stories/story.ts';
 import { type AlertState, listAlertStates } from './alertStates.ts';
-import type { IncidentRun } from './incidentRun.ts';
-import type { Deal } from './shift.ts';
-import { playTries, readSeries, type Try } from './tries.ts';
+import { type IncidentRun, runIncident } from './incidentRun.ts';
+import type { Stage } from './shift.ts';
+import { getStageOptions, playTries, readFailingSeries, readSeries, type Try } from './tries.ts';
 
 /** A figure at each of an incident's `times`, with the player's change and without it. */
 export type Counter = {
@@ -43,10 +43,12 @@ export type PlayedOption = {
   readonly price: string | undefined;
 };
 
-/** An incident as plain data, so that a worker can play it. */
+/** One alert of an incident as plain data, so that a worker can play it. */
 export type PlayedIncident = {
   readonly system: string;
-  /** The run in which nobody acts. */
+  /** At a second alert: what is still wrong. */
+  readonly clue: string | undefined;
+  /** The run in which nobody acts on this alert. */
   readonly scenario: Scenario;
   readonly times: readonly Micros[];
   readonly alertMicros: Micros;
@@ -59,16 +61,20 @@ export type PlayedIncident = {
   readonly failure: NamedFailure | undefined;
 };
 
-export function playIncident({ incidentId, seed }: Deal): PlayedIncident {
+export function playIncident({ incidentId, seed, firstMove }: Stage): PlayedIncident {
   const deck = Object.values(decks).find(({ incidents }) => incidents.some(({ id }) => id === incidentId))!;
   const incident = deck.incidents.find(({ id }) => id === incidentId)!;
-  const { outcome, unattended, tries } = playTries(deck, incident, seed);
+  const { outcome, unattended, tries } = playTries(deck, incident, seed, firstMove);
   const { run } = unattended;
   const times = run.samples.map(({ atMicros }) => atMicros);
   const alertMicros = times[run.alertIndex]!;
   const source = { run, times };
   const count = (meter: Outcome, own: IncidentRun): Counter => {
-    const format = (of: IncidentRun) => readSeries(of, meter).map((figure) => formatOutcome(meter, figure));
+    // A total with a gauge lags behind the picture.
+    const format = (of: IncidentRun) =>
+      meter.gauge
+        ? readFailingSeries(of, meter).map((percent) => `${Math.round(percent)}%`)
+        : readSeries(of, meter).map((figure) => formatOutcome(meter, figure));
     return { title: getFigureTitle(meter), figures: format(own), others: format(run) };
   };
   const toFigures = (series: readonly number[], meter = outcome) => ({
@@ -76,9 +82,16 @@ export function playIncident({ incidentId, seed }: Deal): PlayedIncident {
     amount: isLevel(meter) ? Math.max(...series.slice(run.alertIndex)) : series.at(-1)!,
   });
 
+  // The explanation is that of the incident itself.
+  const untouched = firstMove === undefined ? run : runIncident(incident, seed, [{}]);
+  const firstMoveMicros = untouched.samples[untouched.alertIndex]!.atMicros;
+  const firstMoveMarks = firstMove
+    ? [{ kind: 'fix', atMicros: firstMoveMicros, label: 'your first change' } as const]
+    : [];
+
   function toOption(played: Try): PlayedOption {
     const { id, remedy, run: own, series, stopIndex, cost } = played;
-    const [verdict, sentence] = incident.options[id]!;
+    const [verdict, sentence] = getStageOptions(incident, firstMove)[id]!;
     const isChange = own !== run;
     const isNeedless = verdict !== 'fixes' && unattended.stopIndex !== undefined;
     const lines: Series[] = [
@@ -87,6 +100,7 @@ export function playIncident({ incidentId, seed }: Deal): PlayedIncident {
     if (isChange) lines.push({ kind: 'withoutFix', label: 'without it', ...toFigures(unattended.series) });
     const marks = [
       { kind: 'fault', atMicros: run.faultMicros, label: 'the trouble began' },
+      ...firstMoveMarks,
       { kind: 'fix', atMicros: alertMicros, label: isChange ? 'your change' : 'the alert' },
     ] as const;
     const costFigures = cost && { outcome: cost.outcome, ...toFigures(readSeries(own, cost.outcome), cost.outcome) };
@@ -105,11 +119,12 @@ export function playIncident({ incidentId, seed }: Deal): PlayedIncident {
     };
   }
 
-  const replays = openReplays({ scenario: run.scenario, endMicros: times.at(-1)! });
+  const replays = openReplays({ scenario: untouched.scenario, endMicros: untouched.samples.at(-1)!.atMicros });
   const explained = run.playground.outcomes.find(({ id }) => id === incident.explainedOutcomeId) ?? outcome;
   const match = findFailure(replays, explained, findCause(replays, explained))?.match;
   return {
     system: incident.briefing ?? run.playground.system,
+    clue: firstMove && incident.secondMoves![firstMove]!.clue,
     scenario: run.scenario,
     times,
     alertMicros,

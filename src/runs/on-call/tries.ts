@@ -1,7 +1,9 @@
+import { mean } from 'd3-array';
 import {
   CHANGE_NOTHING,
   type Deck,
   type Incident,
+  type Options,
   type OptionVerdict,
   type Remedy,
 } from '#engine/curriculum/incident.ts';
@@ -9,13 +11,14 @@ import type { Parameters } from '#engine/simulation/kernel/types.ts';
 import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { compare, type Difference, type FixAims } from '../forks/comparison.ts';
 import { selectEffect } from '../forks/effect.ts';
-import { readFigure } from '../playback/scoreboard.ts';
+import { readFailingPercent, readFigure } from '../playback/scoreboard.ts';
 import { helps } from '../stories/effects.ts';
 import { isHarm, isLevel, isTrouble } from '../stories/harms.ts';
-import { type IncidentRun, runIncident } from './incidentRun.ts';
+import { type IncidentRun, runIncident, TICKS_PER_SECOND } from './incidentRun.ts';
 
 /** A harm has stopped if this last share of a try has none of it. */
 const QUIET_SHARE = 0.4;
+const SMOOTHING_TICKS = TICKS_PER_SECOND;
 
 /** One option, played and compared with the run in which nobody acts. */
 export type Try = {
@@ -35,9 +38,14 @@ export type Try = {
 export const readSeries = ({ samples }: IncidentRun, outcome: Outcome): readonly number[] =>
   samples.map((to) => readFigure(outcome, { from: samples[0]!, to }));
 
-/** Plays an incident without a change, and with each of its options. */
-export function playTries({ remedies }: Deck, incident: Incident, seed: number) {
-  const unattendedRun = runIncident(incident, seed, {});
+/** The options at the first alert, or at the one after a first move. */
+export const getStageOptions = (incident: Incident, firstMove: string | undefined): Options =>
+  firstMove === undefined ? incident.options : incident.secondMoves![firstMove]!.options;
+
+/** Plays an incident without a change, and with each of its options. A `firstMove` is in force in all of those runs. */
+export function playTries({ remedies }: Deck, incident: Incident, seed: number, firstMove?: string) {
+  const earlier = firstMove === undefined ? [] : [remedies[firstMove]!.set as Parameters];
+  const unattendedRun = runIncident(incident, seed, [...earlier, {}]);
   const { outcomes, fixes } = unattendedRun.playground;
   const outcome = outcomes.find(({ id }) => id === incident.alert.outcomeId)!;
   const toPeriod = ({ samples, alertIndex }: IncidentRun) => ({
@@ -46,7 +54,8 @@ export function playTries({ remedies }: Deck, incident: Incident, seed: number) 
   });
   function play(id: string): Try {
     const remedy = remedies[id] ?? CHANGE_NOTHING;
-    const run = remedy === CHANGE_NOTHING ? unattendedRun : runIncident(incident, seed, remedy.set as Parameters);
+    const run =
+      remedy === CHANGE_NOTHING ? unattendedRun : runIncident(incident, seed, [...earlier, remedy.set as Parameters]);
     const control = fixes
       .flatMap(({ options }) => options)
       .findLast(({ fixIds }) => fixIds?.includes(remedy.fixId ?? ''));
@@ -61,7 +70,13 @@ export function playTries({ remedies }: Deck, incident: Incident, seed: number) 
     const stopIndex = findStopIndex(outcome, series, run.alertIndex);
     return { id, remedy, run, series, stopIndex, harm, cost, reducesOtherHarm: otherHarms.some(helps) };
   }
-  return { outcome, unattended: play('nothing'), tries: Object.keys(incident.options).map(play) };
+  return { outcome, unattended: play('nothing'), tries: Object.keys(getStageOptions(incident, firstMove)).map(play) };
+}
+
+/** For an outcome with a gauge: the share that fails, in percent. It's a mean, because a gauge has only a few attempts. */
+export function readFailingSeries({ samples }: IncidentRun, outcome: Outcome): readonly number[] {
+  const percents = samples.map((sample) => readFailingPercent(outcome, sample));
+  return percents.map((_, index) => mean(percents.slice(Math.max(0, index - SMOOTHING_TICKS), index + 1))!);
 }
 
 /** At each sample: whether a count rises, or a level is beyond its limit. */
@@ -78,6 +93,11 @@ function findStopIndex(outcome: Outcome, series: readonly number[], alertIndex: 
  * If the harm ends by itself, a change has to do better than that.
  */
 export function listFairVerdicts(played: Try, unattended: Try): readonly OptionVerdict[] {
+  // Only the tries that follow it can show that a move is half of a fix.
+  return [...judgeAlone(played, unattended), ...(played.stopIndex === undefined ? (['half'] as const) : [])];
+}
+
+function judgeAlone(played: Try, unattended: Try): readonly OptionVerdict[] {
   const { id, stopIndex, harm, cost, reducesOtherHarm } = played;
   if (id === 'nothing') return [stopIndex === undefined ? 'fails' : 'fixes'];
   if (harm.verdict === 'moved') return ['helps', 'fails'];

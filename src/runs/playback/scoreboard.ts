@@ -40,6 +40,10 @@ export function takeSample(world: World, outcomes: readonly Outcome[], run: RunV
 
 export const readValue = ({ label }: Outcome, { values }: MetricSample): number => values.get(label)!;
 
+/** For an outcome with a gauge. */
+export const readFailingPercent = ({ gauge }: Outcome, { values }: MetricSample): number =>
+  100 * (1 - values.get(gauge!.metricId)!);
+
 export type Period = { readonly from: MetricSample; readonly to: MetricSample };
 
 /** A total's rise, or a level at the end. */

@@ -3,7 +3,7 @@ import { capitalize } from '#common/utils/text.ts';
 import { msToMicros } from '#engine/simulation/kernel/time.ts';
 import type { Outcome } from '#worlds/common/picture/outcome.ts';
 import { formatOutcome } from '#worlds/common/picture/outcome.ts';
-import { getOutcomeName } from '../playback/scoreboard.ts';
+import { getOutcomeName, readFailingPercent } from '../playback/scoreboard.ts';
 import { getBriefEvent, nameFix } from './actionPhrases.ts';
 import type { Action } from './actions.ts';
 import { helps, isPartial } from './effects.ts';
@@ -57,10 +57,9 @@ export function drawStoryChart(replays: Replays, findings: ChartedFindings): Cha
 /** A total with a gauge lags behind the picture, so its line is the share of attempts that fail. */
 function measureForChart(replays: Replays, outcome: Outcome, replay: Replay): Pick<Figures, 'series' | 'amount'> {
   const { series, amount } = replays.measure(outcome, replay);
-  const { gauge } = outcome;
   return {
     amount,
-    series: gauge ? replay.samples.map(({ values }) => 100 * (1 - values.get(gauge.metricId)!)) : series,
+    series: outcome.gauge ? replay.samples.map((sample) => readFailingPercent(outcome, sample)) : series,
   };
 }
 

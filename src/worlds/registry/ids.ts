@@ -14,17 +14,6 @@ export type WorldId = (typeof WORLD_IDS)[number];
 /** One part for each world. A list that leaves out a world fails `tsc`. */
 export type ByWorld<Part> = { readonly [id in WorldId]: Part };
 
-/** *On call* has no incidents in these. */
-const WITHOUT_INCIDENTS = ['web-app'] as const satisfies readonly WorldId[];
-
-export type OnCallWorldId = Exclude<WorldId, (typeof WITHOUT_INCIDENTS)[number]>;
-
-export type ByOnCallWorld<Part> = { readonly [id in OnCallWorldId]: Part };
-
-export const hasIncidents = (id: string): id is OnCallWorldId => !WITHOUT_INCIDENTS.some((other) => other === id);
-
-export const ON_CALL_WORLD_IDS: readonly OnCallWorldId[] = WORLD_IDS.filter(hasIncidents);
-
 /** Each world's folder in `src/worlds`. */
 export const WORLD_FOLDERS: ByWorld<string> = {
   'work-queue': 'work-queue',
@@ -40,10 +29,10 @@ export const WORLD_FOLDERS: ByWorld<string> = {
 export const inWorldOrder = <Part>(parts: ByWorld<Part>): readonly Part[] => WORLD_IDS.map((id) => parts[id]);
 
 /** Returns undefined for an unknown id, such as one from a link or that of a test's world. */
-export const findForWorld = <Part>(parts: ByOnCallWorld<Part>, id: string): Part | undefined =>
-  Object.hasOwn(parts, id) ? parts[id as OnCallWorldId] : undefined;
+export const findForWorld = <Part>(parts: ByWorld<Part>, id: string): Part | undefined =>
+  Object.hasOwn(parts, id) ? parts[id as WorldId] : undefined;
 
-export function getForWorld<Part>(parts: ByOnCallWorld<Part>, id: string): Part {
+export function getForWorld<Part>(parts: ByWorld<Part>, id: string): Part {
   const part = findForWorld(parts, id);
   if (part === undefined) throw new Error(`There is no world ${id}.`);
   return part;

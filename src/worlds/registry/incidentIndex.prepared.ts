@@ -1,38 +1,44 @@
-import { CHANGE_NOTHING, type OptionVerdict } from '#engine/curriculum/incident.ts';
+import { CHANGE_NOTHING, type Options, type OptionVerdict } from '#engine/curriculum/incident.ts';
 import { getExplanations } from './explanations.ts';
-import { ON_CALL_WORLD_IDS, type OnCallWorldId } from './ids.ts';
+import { WORLD_IDS, type WorldId } from './ids.ts';
 import { decks } from './incidents.ts';
+
+export type ListedOption = { readonly id: string; readonly phrase: string; readonly verdict: OptionVerdict };
 
 /** What dealing, scoring and a link need to know of an incident. */
 export type IncidentListing = {
   readonly id: string;
-  readonly world: OnCallWorldId;
+  readonly world: WorldId;
   readonly setup: string;
   readonly title: string;
   readonly alert: string;
   readonly seeds: readonly number[];
-  readonly options: readonly { readonly id: string; readonly phrase: string; readonly verdict: OptionVerdict }[];
+  readonly options: readonly ListedOption[];
+  /** The options that follow each `half`. */
+  readonly secondMoves: { readonly [firstId: string]: readonly ListedOption[] };
 };
 
-function getPhrase(world: OnCallWorldId, remedyId: string): string {
+function getPhrase(world: WorldId, remedyId: string): string {
   const { phrase, fixId = '' } = decks[world].remedies[remedyId] ?? CHANGE_NOTHING;
   const { fixTexts, procedures } = getExplanations(world);
   return phrase ?? (fixTexts[fixId] ?? procedures[fixId]!).phrase!;
 }
 
+const listOptions = (world: WorldId, options: Options): readonly ListedOption[] =>
+  Object.entries(options).map(([id, option]) => ({ id, phrase: getPhrase(world, id), verdict: option![0] }));
+
 /** Evaluated at build time, so that the page loads no world to deal a shift. */
-export const incidentIndex: readonly IncidentListing[] = ON_CALL_WORLD_IDS.flatMap((world) =>
-  decks[world].incidents.map(({ id, setup, title, alert, seeds, options }) => ({
+export const incidentIndex: readonly IncidentListing[] = WORLD_IDS.flatMap((world) =>
+  decks[world].incidents.map(({ id, setup, title, alert, seeds, options, secondMoves = {} }) => ({
     id,
     world,
     setup,
     title,
     alert: alert.text,
     seeds,
-    options: Object.entries(options).map(([remedyId, option]) => ({
-      id: remedyId,
-      phrase: getPhrase(world, remedyId),
-      verdict: option![0],
-    })),
+    options: listOptions(world, options),
+    secondMoves: Object.fromEntries(
+      Object.entries(secondMoves).map(([firstId, next]) => [firstId, listOptions(world, next!.options)]),
+    ),
   })),
 );

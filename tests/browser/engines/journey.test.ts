@@ -205,7 +205,7 @@ describe.each(ENGINES.map((engine) => [engine.name, engine] as const))('%s', (_,
   });
 
   test('at phone width, a user plays an incident of On call, with the same figures as in Node', async () => {
-    const [deal] = dealShift(1, { length: 1 }) as [Deal];
+    const [deal] = dealShift(1, { length: 1, worlds: ['work-queue'] }) as [Deal];
     const options = listOptions(deal);
     const fixIndex = options.findIndex(({ verdict }) => verdict === 'fixes');
     await page.resize(PHONE);

@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright';
 import { listOptions } from '#runs/on-call/shift.ts';
-import { hasIncidents } from '#worlds/registry/ids.ts';
 import { lessons } from '#worlds/registry/lessons.ts';
 import {
   button,
@@ -149,18 +148,15 @@ liveTest('a new workshop starts without the last one’s plays', async ({ room }
   await projector.getByText('1 finished: 260 points').waitFor();
 });
 
-liveTest.for(lessons.filter(({ world }) => hasIncidents(world)))(
-  'the answers of $id fit the screen',
-  async ({ id }, { room }) => {
-    const projector = await room.openPresenter(PROJECTOR);
-    await projector.getByLabel('Length').selectOption('own');
-    await projector.getByLabel('Your plan’s link').fill(`#/learn/${id}?steps=recap,shift`);
-    await button(projector, 'Begin').click();
-    await pressPageDown(projector, 'Next');
-    await pressPageDown(projector, 'Show the answers');
-    const lastIncident = panel(projector).getByRole('region').last();
-    await lastIncident.getByText('Works').waitFor();
-    const [incident, foot] = [await lastIncident.boundingBox(), await primaryButton(projector).boundingBox()];
-    expect(foot!.y - incident!.y - incident!.height).toBeGreaterThan(SCORES_HEIGHT_PX);
-  },
-);
+liveTest.for(lessons)('the answers of $id fit the screen', async ({ id }, { room }) => {
+  const projector = await room.openPresenter(PROJECTOR);
+  await projector.getByLabel('Length').selectOption('own');
+  await projector.getByLabel('Your plan’s link').fill(`#/learn/${id}?steps=recap,shift`);
+  await button(projector, 'Begin').click();
+  await pressPageDown(projector, 'Next');
+  await pressPageDown(projector, 'Show the answers');
+  const lastIncident = panel(projector).getByRole('region').last();
+  await lastIncident.getByText('Works').waitFor();
+  const [incident, foot] = [await lastIncident.boundingBox(), await primaryButton(projector).boundingBox()];
+  expect(foot!.y - incident!.y - incident!.height).toBeGreaterThan(SCORES_HEIGHT_PX);
+});

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { startRun } from '#runs/analysis/run.ts';
 import { listAlertStates } from '#runs/on-call/alertStates.ts';
 import { playIncident } from '#runs/on-call/playIncident.ts';
-import { listFairVerdicts, playTries, readSeries } from '#runs/on-call/tries.ts';
+import { getStageOptions, listFairVerdicts, playTries, readSeries } from '#runs/on-call/tries.ts';
 import { viewingToMicros } from '#runs/playback/playground.ts';
 import { takeSample } from '#runs/playback/scoreboard.ts';
 import { decks } from '#worlds/registry/incidents.ts';
@@ -12,20 +12,27 @@ const incidents = Object.values(decks).flatMap((deck) =>
 );
 
 describe.each(incidents)('%s', (incidentId, incident, deck) => {
-  it.each(incident.seeds)('with seed %i, each option’s figures allow its verdict', (seed) => {
-    const { outcome, unattended, tries } = playTries(deck, incident, seed);
+  const firstMoves = [undefined, ...Object.keys(incident.secondMoves ?? {})];
+  const stages = incident.seeds.flatMap((seed) => firstMoves.map((firstMove) => [seed, firstMove] as const));
+
+  it.each(stages)('with seed %i and the first move %s, each option’s figures allow its verdict', (seed, firstMove) => {
+    const options = getStageOptions(incident, firstMove);
+    const { outcome, unattended, tries } = playTries(deck, incident, seed, firstMove);
     for (const played of tries)
-      expect(listFairVerdicts(played, unattended), played.id).toContain(incident.options[played.id]![0]);
+      expect(listFairVerdicts(played, unattended), played.id).toContain(options[played.id]![0]);
 
     const { samples, alertIndex, scenario, faultMicros } = unattended.run;
-    expect(samples[alertIndex]!.atMicros - faultMicros, 'the wait for the alert').toBeLessThanOrEqual(
-      viewingToMicros(scenario, 20_000),
-    );
+    if (firstMove) expect(unattended.stopIndex, 'half of a fix isn’t enough').toBeUndefined();
+    else
+      expect(samples[alertIndex]!.atMicros - faultMicros, 'the wait for the alert').toBeLessThanOrEqual(
+        viewingToMicros(scenario, 20_000),
+      );
 
     for (const played of tries) {
       const states = listAlertStates(incident, outcome, played, unattended);
-      const isFixed = incident.options[played.id]![0] === 'fixes';
-      if (played.id === 'nothing') expect(states[alertIndex], 'the alert').toBe('firing');
+      const isFixed = options[played.id]![0] === 'fixes';
+      const isAlerted = played.id === 'nothing' || (outcome.gauge !== undefined && firstMove === undefined);
+      if (isAlerted) expect(states[alertIndex], 'the alert').toBe('firing');
       if (isFixed) expect(states.at(-1), played.id).toBe('stopped');
       // A player sees the two counters apart before the banner says that a change has worked.
       const shownIndex = states.indexOf('stopped');
@@ -34,11 +41,26 @@ describe.each(incidents)('%s', (incidentId, incident, deck) => {
     }
 
     // The page's picture replays a try's scenario from its start.
-    const { run } = tries.find(({ id }) => incident.options[id]![0] === 'fixes')!;
+    const { run } = tries.find(({ id }) => ['fixes', 'half'].includes(options[id]![0]))!;
     const replay = startRun(run.scenario, { ...run.world, checkers: [] });
     replay.runUntil(run.samples.at(-1)!.atMicros);
     expect(takeSample(run.world, run.playground.outcomes, replay)).toEqual(run.samples.at(-1));
   });
+
+  if (incident.secondMoves)
+    it.each(incident.seeds)('with seed %i, no move that costs points begins a pair that works', (seed) => {
+      for (const [first, option] of Object.entries(incident.options)) {
+        if (option![0] === 'half') continue;
+        const { [first]: _, ...options } = incident.options;
+        const { tries } = playTries(
+          deck,
+          { ...incident, secondMoves: { [first]: { clue: '', options } } },
+          seed,
+          first,
+        );
+        expect(tries.filter(({ stopIndex }) => stopIndex !== undefined).map(({ id }) => [first, id])).toEqual([]);
+      }
+    });
 
   it('has the same explanation with every seed', () => {
     const failures = incident.seeds.map((seed) => playIncident({ incidentId, seed }).failure?.id);

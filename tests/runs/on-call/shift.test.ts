@@ -1,9 +1,20 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Deal, dealShift, getListing, getPoints, getScore, listOptions } from '#runs/on-call/shift.ts';
+import {
+  areValidTries,
+  type Deal,
+  dealShift,
+  getListing,
+  getPoints,
+  getScore,
+  hasWrongMove,
+  isSolved,
+  listOptions,
+} from '#runs/on-call/shift.ts';
 import { readShiftLink, writeShiftLink } from '#runs/on-call/shiftLink.ts';
-import { ON_CALL_WORLD_IDS } from '#worlds/registry/ids.ts';
+import { WORLD_IDS } from '#worlds/registry/ids.ts';
 import { incidentIndex } from '#worlds/registry/incidentIndex.prepared.ts';
+import { listRightMoves as solve } from '../../support/rightMoves.ts';
 
 const listIds = (deal: Deal, verdict: string) =>
   getListing(deal).options.flatMap((option) => (option.verdict === verdict ? option.id : []));
@@ -11,17 +22,17 @@ const ALL: readonly Deal[] = incidentIndex.map(({ id, seeds }) => ({ incidentId:
 const read = (link: string) => readShiftLink(new URLSearchParams(link.split('?')[1]));
 
 describe('the deck', () => {
-  it('has five incidents for each system', () => {
-    expect(ON_CALL_WORLD_IDS.map((id) => incidentIndex.filter(({ world }) => world === id).length)).toEqual([
-      5, 5, 5, 5, 5, 5,
+  it('has five incidents for each system, and eight for the web app', () => {
+    expect(WORLD_IDS.map((id) => incidentIndex.filter(({ world }) => world === id).length)).toEqual([
+      5, 5, 5, 5, 5, 5, 8,
     ]);
-    expect(new Set(incidentIndex.map(({ id }) => id)).size).toBe(30);
+    expect(new Set(incidentIndex.map(({ id }) => id)).size).toBe(38);
   });
 
   it.each(ALL)('$incidentId has three or four options, of which one works and one doesn’t', (deal) => {
     const { id, options } = getListing(deal);
     expect([3, 4]).toContain(options.length);
-    expect(listIds(deal, 'fixes').length).toBeGreaterThan(0);
+    expect(solve(deal).length).toBeGreaterThan(0);
     expect(listIds(deal, 'fixes').length).toBeLessThan(options.length);
     expect(new Set(options.map(({ phrase }) => phrase)).size).toBe(options.length);
     for (const part of [id, ...options.map((option) => option.id)]) expect(part).toMatch(/^[a-z\d-]+$/);
@@ -48,6 +59,41 @@ describe('the deck', () => {
     for (const deal of offering) expect(listOptions(deal).at(-1)!.id).toBe('nothing');
     expect(right.length).toBeGreaterThan(1);
     expect(offering.length).toBeGreaterThan(2 * right.length);
+  });
+});
+
+describe('the web app’s incidents', () => {
+  const deals = ALL.filter((deal) => getListing(deal).world === 'web-app');
+  const pairs = deals.filter((deal) => solve(deal).length === 2);
+  const isRightAtOnce = (deal: Deal, moves: readonly string[]) =>
+    [moves.slice(0, 1), moves].some(
+      (tries) => areValidTries(deal, tries) && isSolved(deal, tries) && !hasWrongMove(deal, tries),
+    );
+
+  it('share one alert, and at least four take two moves', () => {
+    expect(new Set(deals.map((deal) => getListing(deal).alert)).size).toBe(1);
+    expect(pairs.length).toBeGreaterThanOrEqual(4);
+    expect(deals.filter((deal) => solve(deal).includes('servers'))).toHaveLength(1);
+  });
+
+  it('have no fixed sequence of moves that solves more than three', () => {
+    const ids = ['bulkhead', 'workers', 'deadlines', 'budget', 'servers'];
+    for (const moves of ids.flatMap((first) => ids.map((second) => [first, second])))
+      expect(deals.filter((deal) => isRightAtOnce(deal, moves)).length, moves.join()).toBeLessThanOrEqual(3);
+  });
+
+  it.each(pairs)('$incidentId has a pair that works in either order, and costs nothing', (deal) => {
+    expect(Object.keys(getListing(deal).secondMoves).sort()).toEqual(listIds(deal, 'half').sort());
+    for (const tries of [solve(deal), solve(deal).toReversed()]) expect(getScore([deal], [tries])).toBe(100);
+    expect(isSolved(deal, solve(deal).slice(0, 1))).toBe(false);
+  });
+
+  it('offers a failed option again at the second alert, but not the move that is in force', () => {
+    const deal = { incidentId: 'web-1', seed: 3 };
+    expect(getScore([deal], [['workers', 'bulkhead', 'workers', 'deadlines']])).toBe(20);
+    expect(areValidTries(deal, ['workers', 'bulkhead', 'workers'])).toBe(true);
+    expect(areValidTries(deal, ['bulkhead', 'workers', 'workers'])).toBe(false);
+    expect(areValidTries(deal, ['bulkhead', 'bulkhead'])).toBe(false);
   });
 });
 
@@ -78,6 +124,9 @@ describe('a shift', () => {
       fc.property(fc.nat(), (seed) => new Set(dealShift(seed).map((deal) => getListing(deal).setup)).size === 5),
     ));
 
+  it('ends in the web app', () =>
+    fc.assert(fc.property(fc.nat(), (seed) => getListing(dealShift(seed).at(-1)!).world === 'web-app')));
+
   it('keeps to the chosen systems', () => {
     const deals = dealShift(1, { worlds: ['streams'], length: 3 });
     expect(deals.map((deal) => getListing(deal).world)).toEqual(['streams', 'streams', 'streams']);
@@ -85,14 +134,14 @@ describe('a shift', () => {
 
   it('prefers unseen incidents, and then missed ones', () => {
     const [unseen, seen] = [getIds(ALL.slice(0, 2)), getIds(ALL.slice(2))];
-    const missed = seen.slice(0, 3);
+    const missed = [...seen.slice(0, 2), seen.at(-1)!];
     expect(getIds(dealShift(1, { experience: { seen, missed } })).sort()).toEqual([...unseen, ...missed].sort());
   });
 });
 
 describe('a challenge link', () => {
   const deals = dealShift(1);
-  const rival = deals.map((deal) => [...listIds(deal, 'fails').slice(0, 1), listIds(deal, 'fixes')[0]!]);
+  const rival = deals.map((deal) => [...listIds(deal, 'fails').slice(0, 1), ...solve(deal)]);
   const link = writeShiftLink({ deals, rival, isRivalsRepeat: true });
 
   it('keeps its incidents, seeds and tries', () => {
@@ -137,7 +186,7 @@ describe('a challenge link', () => {
 
 describe('a challenge in transit', () => {
   const deals = dealShift(1, { length: 2 });
-  const rival = deals.map((deal) => listIds(deal, 'fixes').slice(0, 1));
+  const rival = deals.map(solve);
   const challenge = { deals, rival, isRivalsRepeat: true, rivalsPlayId: 'x7' };
   const keys = writeShiftLink(challenge).split('?')[1]!;
   const readKeys = (text: string) => readShiftLink(new URLSearchParams(text));

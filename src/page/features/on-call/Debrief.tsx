@@ -2,7 +2,7 @@ import { formatList, uncapitalize } from '#common/utils/text.ts';
 import { getPageAddress } from '#engine/failures/pageId.ts';
 import { microsToMs } from '#engine/simulation/kernel/time.ts';
 import type { PlayedIncident } from '#runs/on-call/playIncident.ts';
-import { type Deal, getListing } from '#runs/on-call/shift.ts';
+import { getListing, getPhrase, listOptions, type Stage } from '#runs/on-call/shift.ts';
 import { createLink } from '../../state/links.ts';
 import { Button } from '../../ui/index.ts';
 import { Explanations } from '../story/Explanations.tsx';
@@ -12,7 +12,7 @@ import styles from './OnCall.module.css';
 import { Sheet } from './Sheet.tsx';
 
 type Props = {
-  readonly deal: Deal;
+  readonly stage: Stage;
   readonly played: PlayedIncident;
   /** The option that worked. */
   readonly optionId: string;
@@ -21,8 +21,9 @@ type Props = {
 };
 
 /** The story's chart and its *Why*, with the fix's usual name, its cost, and any other option that works. */
-export function Debrief({ deal, played, optionId, nextLabel, onNext }: Props) {
-  const { title, options } = getListing(deal);
+export function Debrief({ stage, played, optionId, nextLabel, onNext }: Props) {
+  const { title } = getListing(stage);
+  const options = listOptions(stage);
   const { scenario, alertMicros, why, afterword, failure } = played;
   const { chart, price, sentence } = played.options[optionId]!;
   const name = (id: string, phrase: string) =>
@@ -31,7 +32,8 @@ export function Debrief({ deal, played, optionId, nextLabel, onNext }: Props) {
     .filter(({ id, verdict }) => verdict === 'fixes' && id !== optionId)
     .map(({ id, phrase }) => uncapitalize(name(id, phrase)));
   const help = [
-    `${name(optionId, options.find(({ id }) => id === optionId)!.phrase)}.`,
+    stage.firstMove && `This took two changes, in either order. ${getPhrase(stage, stage.firstMove)}.`,
+    `${name(optionId, getPhrase(stage, optionId))}.`,
     price ? `The cost: ${price}` : sentence,
     others.length > 0 && `You could also ${formatList(others, 'or')}.`,
     afterword,

@@ -8,10 +8,12 @@ import {
   useState,
 } from 'react';
 import { useStore } from 'zustand';
+import { uncapitalize } from '#common/utils/text.ts';
+import type { OptionVerdict } from '#engine/curriculum/incident.ts';
 import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import type { Counter, PlayedIncident, PlayedOption } from '#runs/on-call/playIncident.ts';
-import { type Deal, getListing, getPoints, listOptions } from '#runs/on-call/shift.ts';
+import { type Deal, getListing, getPhrase, getPoints, getStage, listOptions } from '#runs/on-call/shift.ts';
 import { Button, cx } from '../../ui/index.ts';
 import { keepNumbersAttached } from '../screens/screenParts.ts';
 import { useDoubleTapGuard } from '../screens/useDoubleTapGuard.ts';
@@ -24,12 +26,19 @@ import { ProcessDialog } from './ProcessDialog.tsx';
 /** In real time. A longer period plays faster. */
 const MAX_LEAD_IN_MS = 10_000;
 const MAX_TRY_MS = 12_000;
+const SECOND_ALERT = 'It isn’t over yet';
 const NO_TARGETS: readonly string[] = [];
 
 const VERDICTS = {
   fixes: { title: 'That worked.', mark: '✓' },
+  half: { title: 'That’s half of the fix, so it stays.', mark: '½' },
   helps: { title: 'That only helped.', mark: '◐' },
   fails: { title: 'That didn’t work.', mark: '✕' },
+};
+
+const CONTINUE_LABELS: { readonly [verdict in OptionVerdict]?: string } = {
+  fixes: 'See why it broke',
+  half: 'Make your second change',
 };
 
 type Props = {
@@ -72,7 +81,9 @@ function usePlayback(
 
 /** The fault strikes, the run pauses, and the player chooses. */
 export function Alert({ deal, played, tries, onChoose }: Props & { onChoose(optionId: string): void }) {
-  const { scenario, times, alertMicros, system, harm } = played;
+  const { scenario, times, alertMicros, system, clue, harm } = played;
+  const stage = getStage(deal, tries);
+  const { firstMove, triedIds } = stage;
   const { playhead, guardClick, index, isOver, skip, replay } = usePlayback(
     scenario,
     played,
@@ -84,7 +95,7 @@ export function Alert({ deal, played, tries, onChoose }: Props & { onChoose(opti
   const [hasFired, setFired] = useState(isOver);
   if (isOver && !hasFired) setFired(true);
   const [inspected, setInspected] = useState<Address>();
-  const options = listOptions(deal);
+  const options = listOptions(stage);
   const group = useRef<HTMLFieldSetElement>(null);
 
   const listButtons = () => [...(group.current?.querySelectorAll<HTMLButtonElement>('button:enabled') ?? [])];
@@ -105,15 +116,17 @@ export function Alert({ deal, played, tries, onChoose }: Props & { onChoose(opti
     back: () => moveFocus(1),
     findOtherAction(key) {
       const option = options[Number(key) - 1];
-      return hasFired && option && !tries.includes(option.id) ? () => onChoose(option.id) : undefined;
+      return hasFired && option && !triedIds.includes(option.id) ? () => onChoose(option.id) : undefined;
     },
   });
 
   return (
     <Layout
       tone={isOver ? 'alarm' : 'calm'}
-      title={isOver ? getListing(deal).alert : 'No alert yet'}
-      subtitle={system}
+      title={
+        isOver ? (firstMove ? SECOND_ALERT : getListing(deal).alert) : firstMove ? 'The run so far' : 'No alert yet'
+      }
+      subtitle={clue ?? system}
       isAnnounced
       guardClick={guardClick}
       counters={hasFired && <Figure counter={harm} index={index} />}
@@ -129,16 +142,23 @@ export function Alert({ deal, played, tries, onChoose }: Props & { onChoose(opti
     >
       {hasFired ? (
         <>
+          {firstMove && (
+            <p className={styles.aside} data-first-move="">
+              <span>
+                <Mark verdict="half" /> {`Still in force: ${uncapitalize(getPhrase(deal, firstMove))}.`}
+              </span>
+            </p>
+          )}
           <fieldset ref={group} className={styles.options} aria-label="What do you change?" onKeyDown={onArrow}>
             {options.map(({ id, phrase, verdict }, position) => (
               <button
                 key={id}
                 type="button"
-                disabled={tries.includes(id)}
+                disabled={triedIds.includes(id)}
                 aria-keyshortcuts={String(position + 1)}
                 onClick={() => onChoose(id)}
               >
-                {tries.includes(id) && <Mark verdict={verdict} />} {keepNumbersAttached(phrase)}
+                {triedIds.includes(id) && <Mark verdict={verdict} />} {keepNumbersAttached(phrase)}
               </button>
             ))}
           </fieldset>
@@ -177,12 +197,11 @@ export function Try({ deal, played, tries, onContinue }: Props & { onContinue():
     MAX_TRY_MS,
   );
   const isChange = optionId !== 'nothing';
-  const { phrase } = getListing(deal).options.find(({ id }) => id === optionId)!;
   useScreenKeys({ next: isOver ? onContinue : skip, back: undefined });
   return (
     <Layout
       {...describeAlert(deal, option, index)}
-      subtitle={`You chose: ${phrase}.`}
+      subtitle={`You chose: ${getPhrase(deal, optionId)}.`}
       guardClick={guardClick}
       counters={
         <>
@@ -200,7 +219,7 @@ export function Try({ deal, played, tries, onContinue }: Props & { onContinue():
         size={isOver ? 'large' : 'small'}
         onClick={isOver ? onContinue : skip}
       >
-        {!isOver ? 'Skip' : option.verdict === 'fixes' ? 'See why it broke' : 'Choose again'}
+        {!isOver ? 'Skip' : (CONTINUE_LABELS[option.verdict] ?? 'Choose again')}
       </Button>
     </Layout>
   );
@@ -210,6 +229,7 @@ export function Try({ deal, played, tries, onContinue }: Props & { onContinue():
 function describeAlert(deal: Deal, option: PlayedOption, index: number): Pick<LayoutProps, 'tone' | 'title'> {
   const { alertStates, verdict, stop, cost } = option;
   if (alertStates[index] === 'firing') return { tone: 'alarm', title: getListing(deal).alert };
+  if (alertStates[index] === 'eased') return { tone: 'calm', title: 'Some requests still fail' };
   if (alertStates[index] === 'quiet') return { tone: 'calm', title: 'It’s quiet for now' };
   if (verdict === 'fixes') return { tone: 'solved', title: 'It has stopped' };
   if (stop!.isNeedless) return { tone: 'calm', title: 'It would have stopped anyway' };

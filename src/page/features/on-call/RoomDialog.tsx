@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { dealShift } from '#runs/on-call/shift.ts';
 import { writeShiftLink } from '#runs/on-call/shiftLink.ts';
-import { ON_CALL_WORLD_IDS, type OnCallWorldId } from '#worlds/registry/ids.ts';
+import { WORLD_IDS, type WorldId } from '#worlds/registry/ids.ts';
 import { PLAYGROUNDS } from '#worlds/registry/playgrounds.ts';
 import { getLiveUrl, LOCAL_LINK_WARNING } from '../../state/absoluteUrl.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
@@ -15,12 +15,12 @@ export const drawSeed = (): number => Math.floor(Math.random() * 2 ** 32);
 
 /** A trainer chooses the systems, and gets one link for the room. */
 export function RoomDialog({ onClose }: { onClose(): void }) {
-  const [worlds, setWorlds] = useState<readonly OnCallWorldId[]>(ON_CALL_WORLD_IDS);
+  const [worlds, setWorlds] = useState<readonly WorldId[]>(WORLD_IDS);
   const [seed, setSeed] = useState(drawSeed);
   const live = useLiveSession();
   const link = worlds.length > 0 && writeShiftLink({ deals: dealShift(seed, { worlds }) });
   const url = link && getLiveUrl(link, live);
-  const toggle = (world: OnCallWorldId, isOn: boolean) =>
+  const toggle = (world: WorldId, isOn: boolean) =>
     setWorlds(isOn ? [...worlds, world] : worlds.filter((other) => other !== world));
   return (
     <Dialog
@@ -42,7 +42,7 @@ export function RoomDialog({ onClose }: { onClose(): void }) {
     >
       <fieldset className={styles.systems}>
         <legend>Everyone gets the same five incidents from these systems:</legend>
-        {ON_CALL_WORLD_IDS.map((world) => (
+        {WORLD_IDS.map((world) => (
           <Checkbox
             key={world}
             label={PLAYGROUNDS[world].name}

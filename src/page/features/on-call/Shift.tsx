@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useMemo } from 'react';
 import { formatCounted } from '#common/format/format.ts';
-import { getScore, MAX_POINTS, MIN_POINTS, PENALTIES, type Tries } from '#runs/on-call/shift.ts';
+import { getScore, getStage, MAX_POINTS, MIN_POINTS, PENALTIES, type Tries } from '#runs/on-call/shift.ts';
 import type { LinkedShift } from '#runs/on-call/shiftLink.ts';
 import { chooseOption, continueShift, findOwnChallenge, startShift, subscribeToShifts } from '../../state/shifts.ts';
 import { Button, type HelpSection, useHelpSection } from '../../ui/index.ts';
@@ -24,7 +24,7 @@ const HELP: HelpSection = {
   ],
 };
 
-export const RULES = `Each time, read the picture, and choose the change that stops the damage. An incident is worth ${MAX_POINTS} points. A change that fails costs ${PENALTIES.fails}, and one that only helps costs ${PENALTIES.helps}, but you always keep at least ${MIN_POINTS}. There’s no clock.`;
+export const RULES = `Each time, read the picture, and choose the change that stops the damage. An incident is worth ${MAX_POINTS} points. A change that fails costs ${PENALTIES.fails}, and one that only helps costs ${PENALTIES.helps}, but you always keep at least ${MIN_POINTS}. Some incidents take two changes, and the first of those costs nothing. There’s no clock.`;
 
 type Props = LinkedShift & {
   /** The workshop that it's played for. Each workshop starts afresh. */
@@ -51,7 +51,10 @@ export function Shift({ deals, rival: linkedRival, isRivalsRepeat, rivalsPlayId,
   const upcoming = deals[tries.length];
   useHelpSection(HELP);
   useEffect(() => dropIncidents, []);
+  const current = progress?.screen === 'try' ? deals[tries.length - 1] : undefined;
+  const firstMove = current && getStage(current, tries.at(-1)!).firstMove;
   useEffect(() => void (upcoming && loadIncident(upcoming)), [upcoming]);
+  useEffect(() => void (current && firstMove && loadIncident({ ...current, firstMove })), [current, firstMove]);
 
   function getScreen(): ReactNode {
     const start = () => startShift(deals, room);
@@ -80,15 +83,17 @@ export function Shift({ deals, rival: linkedRival, isRivalsRepeat, rivalsPlayId,
     }
     const index = screen === 'result' ? reviewedIndex! : tries.length - 1;
     const [deal, own] = [deals[index]!, tries[index]!];
+    // A try belongs to the alert that it answers.
+    const stage = getStage(deal, screen === 'try' ? own.slice(0, -1) : own);
     const goOn = screen === 'result' ? entry.endReview : () => continueShift(deals);
     const nextLabel = screen === 'result' ? 'Back to your score' : upcoming ? 'Next incident' : 'See your score';
     return (
-      <WithIncident key={index} deal={deal}>
+      <WithIncident key={`${index} ${stage.firstMove}`} stage={stage}>
         {(played) => {
           if (screen === 'alert')
             return <Alert {...{ deal, played }} tries={own} onChoose={(id) => chooseOption(deals, id)} />;
           if (screen === 'try') return <Try {...{ deal, played }} tries={own} onContinue={goOn} />;
-          return <Debrief {...{ deal, played, nextLabel }} optionId={own.at(-1)!} onNext={goOn} />;
+          return <Debrief {...{ stage, played, nextLabel }} optionId={own.at(-1)!} onNext={goOn} />;
         }}
       </WithIncident>
     );

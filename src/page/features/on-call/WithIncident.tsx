@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { PlayedIncident } from '#runs/on-call/playIncident.ts';
-import { type Deal, getListing } from '#runs/on-call/shift.ts';
+import { getListing, type Stage } from '#runs/on-call/shift.ts';
 import { openLink } from '../../state/openLink.ts';
 import { to } from '../../state/route.ts';
 import { Button } from '../../ui/index.ts';
@@ -8,13 +8,13 @@ import { WithWorld } from '../story/WithWorld.tsx';
 import styles from './OnCall.module.css';
 import { useIncident } from './useIncident.ts';
 
-type Props = { readonly deal: Deal; children(played: PlayedIncident): ReactNode };
+type Props = { readonly stage: Stage; children(played: PlayedIncident): ReactNode };
 
-/** Waits for an incident's replays, and for its world alone. Another deal needs another `key`. */
-export function WithIncident({ deal, children }: Props) {
-  const { played, retry } = useIncident(deal);
+/** Waits for an incident's replays, and for its world alone. Another stage needs another `key`. */
+export function WithIncident({ stage, children }: Props) {
+  const { played, retry } = useIncident(stage);
   return (
-    <WithWorld open={() => openLink(to.play(getListing(deal).setup))}>
+    <WithWorld open={() => openLink(to.play(getListing(stage).setup))}>
       {() =>
         played ? (
           children(played)

@@ -1,20 +1,22 @@
 import { useEffect, useState } from 'react';
 import type { PlayedIncident } from '#runs/on-call/playIncident.ts';
-import type { Deal } from '#runs/on-call/shift.ts';
+import type { Stage } from '#runs/on-call/shift.ts';
 import { createWorkerClient } from '../../ui/workerClient.ts';
 import { startWorker } from '../../workers/startWorker.ts';
 
 type Response = { readonly id: number; readonly played: PlayedIncident };
 
-const client = createWorkerClient<Deal, Response>(() => startWorker('incident'));
+const client = createWorkerClient<Stage, Response>(() => startWorker('incident'));
 const incidents = new Map<string, Promise<PlayedIncident>>();
 
-/** Has the worker play an incident, once for each shift. */
-export function loadIncident(deal: Deal): Promise<PlayedIncident> {
-  const key = `${deal.incidentId}.${deal.seed}`;
+/** Has the worker play one alert of an incident, once for each shift. */
+export function loadIncident({ incidentId, seed, firstMove }: Stage): Promise<PlayedIncident> {
+  const key = `${incidentId}.${seed}.${firstMove}`;
   const loading =
     incidents.get(key) ??
-    new Promise<PlayedIncident>((resolve, reject) => client.request(deal, ({ played }) => resolve(played), reject));
+    new Promise<PlayedIncident>((resolve, reject) =>
+      client.request({ incidentId, seed, firstMove }, ({ played }) => resolve(played), reject),
+    );
   incidents.set(key, loading);
   loading.catch(() => incidents.delete(key));
   return loading;
@@ -26,16 +28,19 @@ export function dropIncidents(): void {
   incidents.clear();
 }
 
-/** Neither `played` nor `retry` is set while the worker plays it. Another deal needs another `key`. */
-export function useIncident(deal: Deal): { readonly played?: PlayedIncident; readonly retry?: () => void } {
+/** Neither `played` nor `retry` is set while the worker plays it. Another stage needs another `key`. */
+export function useIncident({ incidentId, seed, firstMove }: Stage): {
+  readonly played?: PlayedIncident;
+  readonly retry?: () => void;
+} {
   const [result, setResult] = useState<{ readonly played?: PlayedIncident }>();
   useEffect(() => {
     if (result === undefined)
-      loadIncident(deal).then(
+      loadIncident({ incidentId, seed, firstMove }).then(
         (played) => setResult({ played }),
         () => setResult({}),
       );
-  }, [deal, result]);
+  }, [incidentId, seed, firstMove, result]);
   if (result === undefined) return {};
   return result.played ? result : { retry: () => setResult(undefined) };
 }

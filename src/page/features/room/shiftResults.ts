@@ -4,8 +4,8 @@ import {
   type Deal,
   getListing,
   getScore,
+  hasWrongMove,
   isShiftSolved,
-  isSolved,
   listOptions,
 } from '#runs/on-call/shift.ts';
 import { formatShift } from '#runs/on-call/shiftLink.ts';
@@ -18,15 +18,16 @@ export function getShiftResults(deals: readonly Deal[], submissions: readonly Su
     .map(({ shifts }) => shifts?.[formatShift(deals)] ?? [])
     .filter((tries) => tries.length <= deals.length && tries.every((ids, index) => areValidTries(deals[index]!, ids)));
   const incidents = deals.map((deal, index) => {
-    const firstTries = plays.flatMap((tries) => tries[index]?.[0] ?? []);
-    const getShare = (matches: (id: string) => boolean) => firstTries.filter(matches).length / (firstTries.length || 1);
+    const played = plays.map((tries) => tries[index] ?? []).filter((ids) => ids.length > 0);
+    const getShare = (matches: (ids: readonly string[]) => boolean) =>
+      played.filter(matches).length / (played.length || 1);
     return {
       title: getListing(deal).title,
-      playerCount: firstTries.length,
-      rightShare: firstTries.length > 0 ? getShare((id) => isSolved(deal, [id])) : 1,
+      playerCount: played.length,
+      rightShare: played.length > 0 ? getShare((ids) => !hasWrongMove(deal, ids)) : 1,
       options: listOptions(deal).map((option) => ({
         ...option,
-        percent: Math.round(100 * getShare((id) => id === option.id)),
+        percent: Math.round(100 * getShare(([first]) => first === option.id)),
       })),
     };
   });

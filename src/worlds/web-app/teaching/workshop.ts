@@ -1,4 +1,5 @@
 import { createPlaygroundStep } from '#engine/curriculum/playgroundStep.ts';
+import { withShift } from '#engine/curriculum/shiftStep.ts';
 import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
 import type { WebAppPresetId } from '../library/index.ts';
 import { challenge } from './challenge.ts';
@@ -10,10 +11,11 @@ import { reflect } from './steps/reflect.ts';
 import { test } from './steps/test.ts';
 import { verdicts } from './verdicts.ts';
 
+const shift = { 'web-3': 1, 'web-4': 1, 'web-1': 3 };
 const playground = createPlaygroundStep('sandbox-web-app');
 
 export const workshop: WorkshopContent<WebAppPresetId> = {
-  stages: { context, observe, discuss, implement, test, reflect: [...reflect, playground] },
+  stages: { context, observe, discuss, implement, test, reflect: [...withShift(reflect, shift), playground] },
   verdicts,
   challenge,
   shortPlans: {

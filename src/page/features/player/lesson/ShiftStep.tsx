@@ -116,6 +116,8 @@ export default function ShiftStep({ step, deals, scenario, moves, onPhase }: Shi
   );
 }
 
+const RIGHT_LABELS: { readonly [verdict: string]: string } = { fixes: 'Works', half: 'Half of the fix' };
+
 function FirstTries({ scores, incidents }: ShiftResults) {
   return (
     <>
@@ -130,7 +132,7 @@ function FirstTries({ scores, incidents }: ShiftResults) {
             {options.map(({ id, phrase, verdict, percent }) => (
               <p key={id} data-verdict={verdict} style={{ backgroundSize: `${percent}% 0.25em` }}>
                 <b>{`${percent}%`}</b>{' '}
-                <span>{verdict === 'fixes' ? <strong>{`Works: ${phrase}`}</strong> : phrase}</span>
+                <span>{RIGHT_LABELS[verdict] ? <strong>{`${RIGHT_LABELS[verdict]}: ${phrase}`}</strong> : phrase}</span>
               </p>
             ))}
           </section>

@@ -173,7 +173,9 @@ export const deck: Deck<WebApp, keyof typeof remedies> = {
       ...siteWithDeadlines,
       id: 'web-7',
       title: 'Payments hung during an import',
+      seeds: [1, 3],
       fault: [IMPORT, HANG],
+      afterword: 'An import kept the database busy at the same time, so each fault needed its own fix.',
       alert: { ...site.alert, delay: 7 },
       options: {
         bulkhead: ['half', 'Once the stuck calls had timed out, payments no longer held the threads.'],
@@ -207,6 +209,7 @@ export const deck: Deck<WebApp, keyof typeof remedies> = {
       title: 'Payments hung while the cache restarted',
       seeds: [5, 11, 14],
       fault: [{ at: 0, press: 'restart-cache' }, HANG],
+      afterword: 'The cache had restarted too, but it filled again once views were served.',
       alert: { ...site.alert, delay: 12 },
     },
   ],

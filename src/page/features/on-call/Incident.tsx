@@ -47,6 +47,16 @@ type Props = {
   readonly tries: readonly string[];
 };
 
+/** A room's vote on an alert's options. */
+export type Vote = {
+  /** Below the options. */
+  readonly fields: ReactNode;
+  /** The option that a clicker chooses, unless it has moved to another. */
+  readonly mostPopularId: string | undefined;
+};
+
+type AlertProps = Props & { readonly vote?: Vote | undefined; onChoose(optionId: string): void };
+
 /** Plays a run from one moment to another, at its own speed if that takes at most `maxMs`. */
 function usePlayback(
   scenario: Scenario,
@@ -80,7 +90,7 @@ function usePlayback(
 }
 
 /** The fault strikes, the run pauses, and the player chooses. */
-export function Alert({ deal, played, tries, onChoose }: Props & { onChoose(optionId: string): void }) {
+export function Alert({ deal, played, tries, vote, onChoose }: AlertProps) {
   const { scenario, times, alertMicros, system, clue, harm } = played;
   const stage = getStage(deal, tries);
   const { firstMove, triedIds } = stage;
@@ -110,9 +120,15 @@ export function Alert({ deal, played, tries, onChoose }: Props & { onChoose(opti
     event.preventDefault();
     moveFocus(event.key === 'ArrowDown' ? 1 : -1);
   }
+  function chooseByClicker(): void {
+    const focused = findFocused();
+    if (focused) focused.click();
+    else if (vote?.mostPopularId) onChoose(vote.mostPopularId);
+    else moveFocus(1);
+  }
   // A clicker has two keys. One moves through the options, and the other chooses.
   useScreenKeys({
-    next: hasFired ? () => (findFocused() ? findFocused()!.click() : moveFocus(1)) : skip,
+    next: hasFired ? chooseByClicker : skip,
     back: () => moveFocus(1),
     findOtherAction(key) {
       const option = options[Number(key) - 1];
@@ -162,6 +178,7 @@ export function Alert({ deal, played, tries, onChoose }: Props & { onChoose(opti
               </button>
             ))}
           </fieldset>
+          {vote?.fields}
           <p className={styles.aside}>
             <span>{`Worth ${getPoints(deal, tries)} points. Press any part to inspect it.`}</span>
             <Button kind="plain" size="small" onClick={isOver ? replay : skip}>

@@ -7,7 +7,7 @@ import { Button, type HelpSection, useHelpSection } from '../../ui/index.ts';
 import { useDoubleTapGuard } from '../screens/useDoubleTapGuard.ts';
 import { Debrief } from './Debrief.tsx';
 import { findGrade } from './grades.ts';
-import { Alert, Try } from './Incident.tsx';
+import { Alert, Try, type Vote } from './Incident.tsx';
 import styles from './OnCall.module.css';
 import { Result } from './Result.tsx';
 import { Sheet } from './Sheet.tsx';
@@ -33,10 +33,13 @@ type Props = LinkedShift & {
   readonly menu?: ReactNode;
   /** On the result, beside *Challenge a colleague*. */
   readonly resultButtons?: ReactNode;
+  /** On the current alert. */
+  readonly vote?: Vote | undefined;
 };
 
 /** One shift, from its opening to its result. Memoise `deals`. */
-export function Shift({ deals, rival: linkedRival, isRivalsRepeat, rivalsPlayId, room, menu, resultButtons }: Props) {
+export function Shift(props: Props) {
+  const { deals, rival: linkedRival, isRivalsRepeat, rivalsPlayId, room, menu, resultButtons, vote } = props;
   const ownChallenge = useMemo(
     () => findOwnChallenge({ deals, rival: linkedRival, rivalsPlayId }),
     [deals, linkedRival, rivalsPlayId],
@@ -91,7 +94,7 @@ export function Shift({ deals, rival: linkedRival, isRivalsRepeat, rivalsPlayId,
       <WithIncident key={`${index} ${stage.firstMove}`} stage={stage}>
         {(played) => {
           if (screen === 'alert')
-            return <Alert {...{ deal, played }} tries={own} onChoose={(id) => chooseOption(deals, id)} />;
+            return <Alert {...{ deal, played, vote }} tries={own} onChoose={(id) => chooseOption(deals, id)} />;
           if (screen === 'try') return <Try {...{ deal, played }} tries={own} onContinue={goOn} />;
           return <Debrief {...{ stage, played, nextLabel }} optionId={own.at(-1)!} onNext={goOn} />;
         }}

@@ -66,6 +66,8 @@ export type Incident<W extends WorldTypes = WorldTypes, RemedyId extends string 
   readonly explainedOutcomeId?: string;
   /** The debrief ends with this. */
   readonly afterword?: string;
+  /** A hard shift may deal it, because the system's behaviour and the cards show its cause without any label. */
+  readonly canBeHard?: true;
   readonly seeds: readonly number[];
   /** Three or four. */
   readonly options: Options<RemedyId>;

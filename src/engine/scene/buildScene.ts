@@ -275,22 +275,15 @@ export function buildScene(
   const isPlaced = (shape: unknown) => layout.groups.some(({ group }) => group.shape === shape);
   const { preset, title, question, watch } = options.introduction ?? {};
   const isIntroduced = (term: string) => [title, question, watch].some((text) => text?.toLowerCase().includes(term));
-  const { fold, isCompared, isPlayground, script, terms, isBetOpen, ruleName } = options;
-  const sentence = options.mentions?.text;
+  const { terms, isBetOpen } = options;
   const context = {
+    ...options,
     view,
-    fold,
-    isCompared,
-    isPlayground,
-    script,
     preset,
-    terms,
     startParameters: options.introduction?.parameters,
-    sentence,
+    sentence: options.mentions?.text,
     isPlaced,
     isIntroduced,
-    isBetOpen,
-    ruleName,
   };
   const followedJob = options.selection?.kind === 'item' ? options.selection.id : undefined;
   const isPlain = hasOwnNames(options) || (world.hasPlainJobs?.(view) ?? false);

@@ -76,6 +76,8 @@ export type SceneContext<W extends WorldTypes = WorldTypes> = {
   readonly isIntroduced?: ((term: string) => boolean) | undefined;
   /** The run's question awaits its answer, so no label may give it away. */
   readonly isBetOpen?: boolean | undefined;
+  /** The reader has to find the cause of the trouble, so no label or colour may blame a process that runs. */
+  readonly hidesCauses?: boolean | undefined;
   /** The hook for which a learner's rule decides in this run. */
   readonly ruleName?: string | undefined;
   /** The sentence on screen, such as the caption. */
@@ -239,6 +241,10 @@ export type SceneDescription<W extends WorldTypes = WorldTypes> = LayoutDescript
   readonly isBare?: boolean;
   /** Changes the finished layout, to leave out what a tour hasn't introduced. */
   editLayout?<Layout extends DrawnParts>(layout: Layout): Layout;
+  /** Changes what the page lays out and draws, to hide the causes of an incident. */
+  editInputs?<Options>(view: WorldView<W>, options: Options): readonly [WorldView<W>, Options];
+  /** The parameters that only inject a fault, with their values in a run without it. */
+  readonly faultlessParameters?: Scenario['parameters'];
   /** The process that a scenario's thumbnail starts at, if the world can't be recognised without it. */
   readonly thumbnailSubject?: Address;
   /** No strip of the picture can stand alone, so a thumbnail shows all of it. */

@@ -1,4 +1,5 @@
 import { isObject } from '#common/utils/values.ts';
+import { getRecords, type Records } from '#runs/on-call/records.ts';
 import {
   areValidTries,
   type Deal,
@@ -32,12 +33,14 @@ export type ShiftProgress = {
 };
 
 /** A play in which every incident was solved. Unlike a shift's progress, it's never replaced or dropped. */
-export type FinishedShift = {
+type StoredShift = {
   /** As in a link. */
   readonly shift: string;
   readonly play: ShiftProgress;
   readonly savedAtMs: number;
 };
+
+export type FinishedShift = StoredShift & { readonly deals: readonly Deal[] };
 
 const readIds = (key: string): readonly string[] => readStored(key, Array.isArray)?.filter(isString) ?? [];
 
@@ -69,19 +72,23 @@ export function useShiftProgress(deals: readonly Deal[], room?: string): ShiftPr
   return progress && isInRoom(progress, room) ? progress : undefined;
 }
 
-function isFinished(value: unknown): value is FinishedShift {
+function findDeals(shift: string): readonly Deal[] | undefined {
+  const linked = readShiftLink(new URLSearchParams({ shift }));
+  return linked?.ok ? linked.value.deals : undefined;
+}
+
+function isFinished(value: unknown): value is StoredShift {
   if (!isObject(value) || !isString(value.shift)) return false;
-  const linked = readShiftLink(new URLSearchParams({ shift: value.shift }));
-  const deals = linked?.ok ? linked.value.deals : undefined;
+  const deals = findDeals(value.shift);
   return deals !== undefined && isProgress(value.play, deals) && isShiftSolved(deals, value.play.tries);
 }
 
 const readFinishedList = (): readonly unknown[] => readStored(FINISHED_KEY, Array.isArray) ?? [];
 
 /** The finished plays that are only in the shifts' progress so far. */
-function listUnlistedShifts(): readonly FinishedShift[] {
+function listUnlistedShifts(): readonly StoredShift[] {
   const listed = readFinishedList().filter(isObject);
-  const isListed = ({ shift, play }: FinishedShift) =>
+  const isListed = ({ shift, play }: StoredShift) =>
     listed.some((other) => other.shift === shift && isObject(other.play) && other.play.playId === play.playId);
   return Object.entries(readStored(SHIFTS_KEY, isObject) ?? {})
     .map(([shift, play]): unknown => ({ shift, play, savedAtMs: Date.now() }))
@@ -90,11 +97,14 @@ function listUnlistedShifts(): readonly FinishedShift[] {
     .map((finished) => ({ ...finished, play: { ...finished.play, screen: 'result' } }));
 }
 
-/** The oldest first. */
-export const readFinishedShifts = (): readonly FinishedShift[] => [
-  ...readFinishedList().filter(isFinished),
-  ...listUnlistedShifts(),
-];
+/** The oldest first, even if it came from a work file. */
+export const readFinishedShifts = (): readonly FinishedShift[] =>
+  [...readFinishedList().filter(isFinished), ...listUnlistedShifts()]
+    .toSorted((a, b) => a.savedAtMs - b.savedAtMs)
+    .map((stored) => ({ ...stored, deals: findDeals(stored.shift)! }));
+
+export const readRecords = (): Records =>
+  getRecords(readFinishedShifts().map(({ deals, play }) => ({ deals, tries: play.tries })));
 
 const findFinishedPlay = (deals: readonly Deal[], playId: string | undefined): ShiftProgress | undefined =>
   readFinishedShifts().find(({ shift, play }) => shift === formatShift(deals) && play.playId === playId)?.play;
@@ -109,7 +119,8 @@ export function findOwnChallenge({ deals, rival, rivalsPlayId }: LinkedShift): S
 export const useIsPlayUnsaved = (deals: readonly Deal[], { playId }: ShiftProgress): boolean =>
   useIsUnsaved(FINISHED_KEY) || findFinishedPlay(deals, playId) === undefined;
 
-function keepFinishedShifts(): void {
+/** Lists the finished plays under a key of their own, which a work file holds. */
+export function keepFinishedShifts(): void {
   const added = listUnlistedShifts();
   if (added.length > 0) writeStored(FINISHED_KEY, [...readFinishedList(), ...added]);
 }

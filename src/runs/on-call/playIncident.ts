@@ -89,6 +89,8 @@ export function playIncident({ incidentId, seed, firstMove }: Stage): PlayedInci
     ? [{ kind: 'fix', atMicros: firstMoveMicros, label: 'your first change' } as const]
     : [];
 
+  const changeLabel = firstMove ? 'your second' : 'your change';
+
   function toOption(played: Try): PlayedOption {
     const { id, remedy, run: own, series, stopIndex, cost } = played;
     const [verdict, sentence] = getStageOptions(incident, firstMove)[id]!;
@@ -101,7 +103,7 @@ export function playIncident({ incidentId, seed, firstMove }: Stage): PlayedInci
     const marks = [
       { kind: 'fault', atMicros: run.faultMicros, label: 'the trouble began' },
       ...firstMoveMarks,
-      { kind: 'fix', atMicros: alertMicros, label: isChange ? 'your change' : 'the alert' },
+      { kind: 'fix', atMicros: alertMicros, label: isChange ? changeLabel : 'the alert' },
     ] as const;
     const costFigures = cost && { outcome: cost.outcome, ...toFigures(readSeries(own, cost.outcome), cost.outcome) };
     const text = remedy.fixId === undefined ? undefined : getFixText(source, remedy.fixId);

@@ -15,7 +15,10 @@ export const MAX_POINTS = 100;
 export const MIN_POINTS = 20;
 export const PENALTIES = { fixes: 0, half: 0, helps: 20, fails: 40 };
 
-export type Deal = { readonly incidentId: string; readonly seed: number };
+/** In a hard shift, every deal `isHard`: its picture hides the cause until the incident is solved. */
+export type Deal = { readonly incidentId: string; readonly seed: number; readonly isHard?: true };
+
+export const isHardShift = (deals: readonly Deal[]): boolean => deals.some(({ isHard }) => isHard);
 
 /** One of an incident's alerts. The second comes with the `firstMove` of a pair in force. */
 export type Stage = Deal & { readonly firstMove?: string | undefined };
@@ -34,15 +37,22 @@ export const getListing = ({ incidentId }: Deal): IncidentListing => findListing
 export const getPhrase = (deal: Deal, optionId: string): string =>
   getListing(deal).options.find(({ id }) => id === optionId)!.phrase;
 
-type DealOptions = { readonly worlds?: readonly string[]; readonly length?: number; readonly experience?: Experience };
+type DealOptions = {
+  readonly worlds?: readonly string[];
+  readonly length?: number;
+  readonly experience?: Experience;
+  readonly isHard?: boolean;
+};
 
 /** It prefers unseen incidents, then missed ones, and among those, other systems and setups than it already has. */
 export function dealShift(
   seed: number,
-  { worlds, length = SHIFT_LENGTH, experience }: DealOptions = {},
+  { worlds, length = SHIFT_LENGTH, experience, isHard }: DealOptions = {},
 ): readonly Deal[] {
   const { seen = [], missed = [] } = experience ?? {};
-  const candidates = incidentIndex.filter(({ world }) => worlds?.includes(world) ?? true);
+  const candidates = incidentIndex
+    .filter(({ world }) => worlds?.includes(world) ?? true)
+    .filter(({ canBeHard }) => canBeHard || !isHard);
   const dealt: IncidentListing[] = [];
   while (dealt.length < Math.min(length, candidates.length)) {
     const [next] = sort(
@@ -57,9 +67,11 @@ export function dealShift(
     );
     dealt.push(next!);
   }
-  return dealt
-    .toReversed()
-    .map(({ id, seeds }) => ({ incidentId: id, seed: seeds[Math.floor(draw(seed, id, 1) * seeds.length)]! }));
+  return dealt.toReversed().map(({ id, seeds }) => ({
+    incidentId: id,
+    seed: seeds[Math.floor(draw(seed, id, 1) * seeds.length)]!,
+    ...(isHard && { isHard }),
+  }));
 }
 
 /** Where some tries have led: to the first alert, or with a `firstMove` in force to the second. */
@@ -82,7 +94,7 @@ export const listOptions = (stage: Stage): readonly ListedOption[] =>
   );
 
 /** Undefined for a try that wasn't on offer. */
-export const listVerdicts = (deal: Deal, tries: readonly string[]): readonly (OptionVerdict | undefined)[] =>
+const listVerdicts = (deal: Deal, tries: readonly string[]): readonly (OptionVerdict | undefined)[] =>
   tries.map((id, index) => {
     const stage = getStage(deal, tries.slice(0, index));
     return stage.triedIds.includes(id) ? undefined : getOptions(stage).find((option) => option.id === id)?.verdict;

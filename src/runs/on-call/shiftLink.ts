@@ -3,15 +3,17 @@ import { MAX_LINK_LENGTH, refuseLongLink } from '#engine/simulation/scenarios/li
 import { normaliseLink } from '#engine/simulation/scenarios/normaliseLink.ts';
 import type { Checked } from '#engine/simulation/scenarios/types.ts';
 import { accept, describeValue, refuse } from '#engine/simulation/scenarios/validation.ts';
-import { areValidTries, type Deal, findListing, getListing, isSolved, type Tries } from './shift.ts';
+import { areValidTries, type Deal, findListing, getListing, isHardShift, isSolved, type Tries } from './shift.ts';
 
 /*
  * `#/on-call?beat=ca_b&shift=2_queue-1.3_raft-2.1`. `shift` has the number of incidents, and then each with its seed.
  * `beat` has a challenger's tries, `repeat` says that they knew an incident, and `play` lets their own browser recognise
- * the link. These come first, so that a link that is cut short lacks an incident.
+ * the link. These come first, so that a link that is cut short lacks an incident. A hard shift has `shift=hard-2_…`,
+ * which an older page refuses, whereas it would ignore another key.
  */
 
 const MAX_INCIDENTS = 10;
+const HARD_PREFIX = 'hard-';
 const LETTERS = 'abcd';
 const KEYS = ['repeat', 'play', 'beat', 'shift'];
 
@@ -24,8 +26,16 @@ export type LinkedShift = {
   readonly rivalsPlayId?: string | undefined;
 };
 
-export const formatShift = (deals: readonly Deal[]): string =>
-  [deals.length, ...deals.map(({ incidentId, seed }) => `${incidentId}.${seed}`)].join('_');
+/** A seed that begins with another of its incident's gets a leading zero, so that cutting it short can't give the other. */
+function formatSeed(seed: number, seeds: readonly number[]): string {
+  const extendsAnother = seeds.some((other) => other !== seed && String(seed).startsWith(String(other)));
+  return `${extendsAnother ? '0' : ''}${seed}`;
+}
+
+export function formatShift(deals: readonly Deal[]): string {
+  const parts = deals.map((deal) => `${deal.incidentId}.${formatSeed(deal.seed, getListing(deal).seeds)}`);
+  return `${isHardShift(deals) ? HARD_PREFIX : ''}${[deals.length, ...parts].join('_')}`;
+}
 
 /** A try is a letter for its option's place in this list, because an id would give the answer away. */
 const listOptionIds = (deal: Deal): readonly string[] =>
@@ -77,7 +87,8 @@ export function readShiftLink(sent: URLSearchParams): Checked<LinkedShift> | und
 }
 
 function readDeals(shift: string): Checked<readonly Deal[]> {
-  const [count = '', ...parts] = shift.split('_');
+  const isHard = shift.startsWith(HARD_PREFIX);
+  const [count = '', ...parts] = shift.slice(isHard ? HARD_PREFIX.length : 0).split('_');
   if (!/^[1-9]\d*$/.test(count) || Number(count) > MAX_INCIDENTS)
     return refuse('shift', `shift begins with ${describeValue(count)}: expected a number from 1 to ${MAX_INCIDENTS}`);
   if (parts.length !== Number(count))
@@ -86,14 +97,16 @@ function readDeals(shift: string): Checked<readonly Deal[]> {
   for (const part of parts) {
     const [incidentId = '', ...seedParts] = part.split('.');
     const seeds = findListing(incidentId)?.seeds;
-    const seed = seeds?.find((known) => String(known) === seedParts.join('.'));
+    const seed = seeds?.find((known) => formatSeed(known, seeds) === seedParts.join('.'));
     if (seeds === undefined)
       return refuse('shift', `shift has ${describeValue(incidentId)}: expected an incident that this version knows`);
-    if (seed === undefined)
-      return refuse('shift', `shift has ${describeValue(part)}: expected one of the seeds ${seeds.join(', ')}`);
+    if (seed === undefined) {
+      const expected = seeds.map((known) => formatSeed(known, seeds)).join(', ');
+      return refuse('shift', `shift has ${describeValue(part)}: expected one of the seeds ${expected}`);
+    }
     if (deals.some((deal) => deal.incidentId === incidentId))
       return refuse('shift', `shift has ${describeValue(incidentId)} twice: expected each incident once`);
-    deals.push({ incidentId, seed });
+    deals.push({ incidentId, seed, ...(isHard && { isHard }) });
   }
   return accept(deals);
 }

@@ -12,6 +12,7 @@ export type IncidentListing = {
   readonly setup: string;
   readonly title: string;
   readonly alert: string;
+  readonly canBeHard: boolean;
   readonly seeds: readonly number[];
   readonly options: readonly ListedOption[];
   /** The options that follow each `half`. */
@@ -29,12 +30,13 @@ const listOptions = (world: WorldId, options: Options): readonly ListedOption[] 
 
 /** Evaluated at build time, so that the page loads no world to deal a shift. */
 export const incidentIndex: readonly IncidentListing[] = WORLD_IDS.flatMap((world) =>
-  decks[world].incidents.map(({ id, setup, title, alert, seeds, options, secondMoves = {} }) => ({
+  decks[world].incidents.map(({ id, setup, title, alert, canBeHard = false, seeds, options, secondMoves = {} }) => ({
     id,
     world,
     setup,
     title,
     alert: alert.text,
+    canBeHard,
     seeds,
     options: listOptions(world, options),
     secondMoves: Object.fromEntries(

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright';
-import { type Deal, dealShift, getListing } from '#runs/on-call/shift.ts';
+import { type Deal, dealShift, getListing, listOptions } from '#runs/on-call/shift.ts';
 import { writeShiftLink } from '#runs/on-call/shiftLink.ts';
 import { incidentIndex } from '#worlds/registry/incidentIndex.prepared.ts';
 import {
@@ -63,7 +63,7 @@ test('a shift survives a reload, Back and Continue, and its challenge is scored 
   const { page: colleague } = await open(challenge.slice(challenge.indexOf('#')), LAPTOP);
   await press(colleague, 'Start the shift');
   for (const deal of DEALS) await solve(colleague, deal);
-  await colleague.getByText(/^You win by 40/).waitFor();
+  await colleague.getByText(/^You win by 40.*200.*160/).waitFor();
   await press(colleague, 'Play these again');
   for (const deal of DEALS) await solve(colleague, deal);
   await colleague.getByText(/is a repeat/).waitFor();
@@ -122,6 +122,8 @@ test('a trainer’s link has only the chosen systems', async ({ open }) => {
   const href = await page.getByRole('link', { name: 'Play it here' }).getAttribute('href');
   const named = incidentIndex.filter(({ id }) => href!.includes(`_${id}.`));
   expect(named.map(({ world }) => world)).toEqual(Array(5).fill('work-queue'));
+  await page.getByRole('checkbox', { name: /^Hard shift/ }).check();
+  expect(await page.getByRole('link', { name: 'Play it here' }).getAttribute('href')).toContain('shift=hard-3_queue-');
 });
 
 test.for(dealShift(2))('$incidentId fits a phone, with its picture and all options', async (deal, { open }) => {
@@ -133,6 +135,37 @@ test.for(dealShift(2))('$incidentId fits a phone, with its picture and all optio
   expect(await getHorizontalOverflow(page)).toBe(0);
 });
 
+test('400 points offer a hard shift, which ends in the web app', async ({ open }) => {
+  const deals = dealShift(1, { length: 4, worlds: ['streams'] });
+  const { page } = await open(writeShiftLink({ deals }), PHONE);
+  await press(page, 'Start the shift');
+  for (const deal of deals) await solve(page, deal);
+  await press(page, 'Play a hard shift');
+  await screen(page, 'opening').waitFor();
+  expect(page.url()).toMatch(/shift=hard-5_.*_web-[\d.]+$/);
+  await page.goto(page.url().replace(/\?.*/, ''));
+  await button(page, 'Shift 1').waitFor();
+  await expectInView(button(page, 'Play a hard shift'));
+  expect(await findAccessibilityViolations(page)).toEqual([]);
+});
+
+test('a hard incident hides its cause at both alerts, until it’s solved', async ({ open }) => {
+  const deal: Deal = { incidentId: 'web-1', seed: 3, isHard: true };
+  const { page } = await open(writeShiftLink({ deals: [deal] }), PHONE);
+  const payments = page.getByRole('row', { name: /^Payment provider/ });
+  await press(page, 'Start the shift');
+  await reachAlert(page);
+  expect(await payments.textContent()).not.toContain('hangs');
+  await tryOption(page, deal, 'half');
+  await page.keyboard.press('PageDown');
+  await page.getByText(/something else is still wrong/).waitFor();
+  expect(await payments.textContent()).not.toContain('hangs');
+  for (const option of await options(page).all()) await expectInView(option);
+  const firstMove = listOptions(deal).find(({ verdict }) => verdict === 'half')!.id;
+  await tryOption(page, { ...deal, firstMove }, 'fixes');
+  await expect.poll(() => payments.textContent()).toContain('hangs');
+});
+
 const [ONLY] = DEALS as [Deal];
 
 test('Back returns to a result from its debrief and from a replay, and so does the start page', async ({ open }) => {
@@ -142,7 +175,7 @@ test('Back returns to a result from its debrief and from a replay, and so does t
   await tryOption(page, ONLY, 'fails');
   await press(page, 'Choose again');
   await solve(page, ONLY);
-  await press(page, 'Debrief');
+  await press(page, getListing(ONLY).title);
   await page.getByRole('link', { name: 'Open it in the playground' }).press('Enter');
   await waitForPlayer(page);
   await page.goBack();
@@ -161,7 +194,7 @@ test('Back returns to a result from its debrief and from a replay, and so does t
   await page.reload();
   await score('60 of 100');
   await page.goto(page.url().replace(/\?.*/, ''));
-  await press(page, 'See your last score');
+  await press(page, 'Shift 2');
   await score('100 of 100');
 });
 

@@ -139,6 +139,37 @@ describe('a shift', () => {
   });
 });
 
+describe('a hard shift', () => {
+  it('has five incidents that can be hard, and ends in the web app', () =>
+    fc.assert(
+      fc.property(fc.nat(), (seed) => {
+        const deals = dealShift(seed, { isHard: true });
+        expect(deals.filter((deal) => deal.isHard && getListing(deal).canBeHard)).toHaveLength(5);
+        expect(getListing(deals.at(-1)!).world).toBe('web-app');
+      }),
+    ));
+
+  it.each(WORLD_IDS)('can be limited to %s', (world) => {
+    expect(dealShift(1, { worlds: [world], isHard: true }).length).toBeGreaterThanOrEqual(3);
+  });
+
+  it('stays hard in a challenge', () => {
+    const deals = dealShift(1, { isHard: true });
+    const challenge = { deals, rival: deals.map(solve), isRivalsRepeat: false };
+    expect(read(writeShiftLink(challenge))).toEqual({ ok: true, value: challenge });
+  });
+});
+
+it.each(incidentIndex)('a link that ends with $id opens whole or not at all', ({ id, seeds }) => {
+  const normal = seeds.map((seed): Deal => ({ incidentId: id, seed }));
+  for (const deal of [...normal, ...normal.map((each): Deal => ({ ...each, isHard: true }))]) {
+    const link = writeShiftLink({ deals: [deal] });
+    expect(read(link)).toEqual({ ok: true, value: { deals: [deal] } });
+    for (let length = link.indexOf('?') + 2; length < link.length; length++)
+      expect(read(link.slice(0, length))?.ok, link.slice(0, length)).toBe(false);
+  }
+});
+
 describe('a challenge link', () => {
   const deals = dealShift(1);
   const rival = deals.map((deal) => [...listIds(deal, 'fails').slice(0, 1), ...solve(deal)]);
@@ -155,9 +186,7 @@ describe('a challenge link', () => {
   it('never opens another shift when it’s cut short', () => {
     for (let length = link.indexOf('beat=') + 5; length < link.length; length++) {
       const cut = read(link.slice(0, length))!;
-      // A seed's first digit can be a seed too.
-      if (cut.ok) expect(cut.value.deals.slice(0, -1)).toEqual(deals.slice(0, -1));
-      else expect(['shift', 'beat']).toContain(cut.problem.where);
+      expect(['shift', 'beat']).toContain(!cut.ok && cut.problem.where);
     }
   });
 

@@ -3,7 +3,9 @@ import { getPageAddress } from '#engine/failures/pageId.ts';
 import { microsToMs } from '#engine/simulation/kernel/time.ts';
 import type { PlayedIncident } from '#runs/on-call/playIncident.ts';
 import { getListing, getPhrase, listOptions, type Stage } from '#runs/on-call/shift.ts';
+import { TOUR_OF_WORLD } from '#worlds/registry/tours.ts';
 import { createLink } from '../../state/links.ts';
+import { to } from '../../state/route.ts';
 import { Button } from '../../ui/index.ts';
 import { Explanations } from '../story/Explanations.tsx';
 import { StoryChart } from '../story/StoryChart.tsx';
@@ -22,7 +24,7 @@ type Props = {
 
 /** The story's chart and its *Why*, with the fix's usual name, its cost, and any other option that works. */
 export function Debrief({ stage, played, optionId, nextLabel, onNext }: Props) {
-  const { title } = getListing(stage);
+  const { title, world } = getListing(stage);
   const options = listOptions(stage);
   const { scenario, alertMicros, why, afterword, failure } = played;
   const { chart, price, sentence } = played.options[optionId]!;
@@ -63,7 +65,8 @@ export function Debrief({ stage, played, optionId, nextLabel, onNext }: Props) {
       </details>
       <p className={styles.links}>
         {link && <a href={link}>Open it in the playground</a>}{' '}
-        {failure?.pageId && <a href={getPageAddress(failure.pageId)}>{`Troubleshoot: ${failure.name}`}</a>}
+        {failure?.pageId && <a href={getPageAddress(failure.pageId)}>{`Troubleshoot: ${failure.name}`}</a>}{' '}
+        <a href={to.tour(TOUR_OF_WORLD[world].name)}>Take this system’s tour</a>
       </p>
     </Sheet>
   );

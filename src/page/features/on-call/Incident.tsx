@@ -12,6 +12,7 @@ import { uncapitalize } from '#common/utils/text.ts';
 import type { OptionVerdict } from '#engine/curriculum/incident.ts';
 import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
+import { hideCauses } from '#runs/on-call/hideCauses.ts';
 import type { Counter, PlayedIncident, PlayedOption } from '#runs/on-call/playIncident.ts';
 import { type Deal, getListing, getPhrase, getPoints, getStage, listOptions } from '#runs/on-call/shift.ts';
 import { Button, cx } from '../../ui/index.ts';
@@ -27,6 +28,7 @@ import { ProcessDialog } from './ProcessDialog.tsx';
 const MAX_LEAD_IN_MS = 10_000;
 const MAX_TRY_MS = 12_000;
 const SECOND_ALERT = 'It isn’t over yet';
+const HIDDEN_CLUE = 'Your first change is working, but something else is still wrong.';
 const NO_TARGETS: readonly string[] = [];
 
 const VERDICTS = {
@@ -142,7 +144,7 @@ export function Alert({ deal, played, tries, vote, onChoose }: AlertProps) {
       title={
         isOver ? (firstMove ? SECOND_ALERT : getListing(deal).alert) : firstMove ? 'The run so far' : 'No alert yet'
       }
-      subtitle={clue ?? system}
+      subtitle={clue && deal.isHard ? HIDDEN_CLUE : (clue ?? system)}
       isAnnounced
       guardClick={guardClick}
       counters={hasFired && <Figure counter={harm} index={index} />}
@@ -153,18 +155,12 @@ export function Alert({ deal, played, tries, vote, onChoose }: AlertProps) {
           targets={NO_TARGETS}
           onPoint={isOver ? setInspected : undefined}
           pointVerb="Inspect"
+          editPicture={deal.isHard && hideCauses}
         />
       }
     >
       {hasFired ? (
         <>
-          {firstMove && (
-            <p className={styles.aside} data-first-move="">
-              <span>
-                <Mark verdict="half" /> {`Still in force: ${uncapitalize(getPhrase(deal, firstMove))}.`}
-              </span>
-            </p>
-          )}
           <fieldset ref={group} className={styles.options} aria-label="What do you change?" onKeyDown={onArrow}>
             {options.map(({ id, phrase, verdict }, position) => (
               <button
@@ -177,6 +173,11 @@ export function Alert({ deal, played, tries, vote, onChoose }: AlertProps) {
                 {triedIds.includes(id) && <Mark verdict={verdict} />} {keepNumbersAttached(phrase)}
               </button>
             ))}
+            {firstMove && (
+              <p className={styles.inForce}>
+                <Mark verdict="half" /> {`Still in force: ${uncapitalize(getPhrase(deal, firstMove))}.`}
+              </p>
+            )}
           </fieldset>
           {vote?.fields}
           <p className={styles.aside}>
@@ -214,6 +215,8 @@ export function Try({ deal, played, tries, onContinue }: Props & { onContinue():
     MAX_TRY_MS,
   );
   const isChange = optionId !== 'nothing';
+  const isSolved = isOver && option.verdict === 'fixes';
+  const editPicture = deal.isHard && !isSolved ? hideCauses : undefined;
   useScreenKeys({ next: isOver ? onContinue : skip, back: undefined });
   return (
     <Layout
@@ -226,7 +229,7 @@ export function Try({ deal, played, tries, onContinue }: Props & { onContinue():
           {option.cost && <Cost counter={option.cost} index={index} />}
         </>
       }
-      picture={<PlayheadPicture {...{ playhead }} isPlayground targets={NO_TARGETS} />}
+      picture={<PlayheadPicture {...{ playhead, editPicture }} isPlayground targets={NO_TARGETS} />}
     >
       <div aria-live="polite">
         {isOver ? <Verdict {...{ deal, tries, option }} /> : <p className={styles.waiting}>Let’s see what happens.</p>}

@@ -1,17 +1,23 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import type { Problem } from '#engine/simulation/scenarios/types.ts';
+import { MIN_SCORE_FOR_HARD } from '#runs/on-call/records.ts';
 import { dealShift } from '#runs/on-call/shift.ts';
 import { type LinkedShift, readShiftLink, writeShiftLink } from '#runs/on-call/shiftLink.ts';
 import { readBookmark, saveBookmark } from '../../state/bookmarks.ts';
-import { openAfresh } from '../../state/navigation.ts';
-import { to } from '../../state/route.ts';
-import { readExperience, readFinishedShifts, startShift, useShiftProgress } from '../../state/shifts.ts';
+import {
+  keepFinishedShifts,
+  readExperience,
+  readFinishedShifts,
+  readRecords,
+  startShift,
+  useShiftProgress,
+} from '../../state/shifts.ts';
 import { Button, LinkButton } from '../../ui/index.ts';
 import styles from './OnCall.module.css';
+import { PastShifts } from './PastShifts.tsx';
 import { drawSeed, RoomDialog } from './RoomDialog.tsx';
 import { Sheet } from './Sheet.tsx';
 import { RULES, Shift } from './Shift.tsx';
-import { toEntryState } from './useShiftEntry.ts';
 
 type Props = { readonly query: URLSearchParams; readonly siteMenu: ReactNode };
 
@@ -19,6 +25,19 @@ function startNewShift(): void {
   const deals = dealShift(drawSeed(), { experience: readExperience() });
   startShift(deals);
   location.assign(writeShiftLink({ deals }));
+}
+
+/** The shift begins with its opening, which has its rules. */
+function HardShiftButton() {
+  const open = () =>
+    location.assign(writeShiftLink({ deals: dealShift(drawSeed(), { experience: readExperience(), isHard: true }) }));
+  return (
+    readRecords().isHardOffered && (
+      <Button size="large" onClick={open}>
+        Play a hard shift
+      </Button>
+    )
+  );
 }
 
 /** The game at `#/on-call`. */
@@ -40,9 +59,12 @@ function BookmarkedShift({ shift, siteMenu }: Pick<Props, 'siteMenu'> & { readon
     if (!isFinished || readBookmark('shift')?.href === href) saveBookmark('shift', { name, href, isFinished });
   }, [progress, shift]);
   const another = (
-    <Button size="large" onClick={startNewShift}>
-      Another shift
-    </Button>
+    <>
+      <HardShiftButton />
+      <Button size="large" onClick={startNewShift}>
+        Another shift
+      </Button>
+    </>
   );
   return (
     <div className={styles.page}>
@@ -55,7 +77,8 @@ function Start({ problem, siteMenu }: Pick<Props, 'siteMenu'> & { readonly probl
   const [isForRoom, setForRoom] = useState(false);
   const bookmark = readBookmark('shift');
   const unfinishedHref = !bookmark?.isFinished && bookmark?.href?.startsWith('#/on-call?') ? bookmark.href : undefined;
-  const last = readFinishedShifts().at(-1);
+  const [finished, records] = [readFinishedShifts(), readRecords()];
+  useEffect(keepFinishedShifts, []);
   return (
     <div className={styles.page}>
       <div className={styles.game} data-on-call="start">
@@ -76,19 +99,10 @@ function Start({ problem, siteMenu }: Pick<Props, 'siteMenu'> & { readonly probl
               <Button kind={unfinishedHref ? 'quiet' : 'primary'} size="large" onClick={startNewShift}>
                 {unfinishedHref || problem ? 'Start a new shift' : 'Start the shift'}
               </Button>
+              <HardShiftButton />
               <Button kind="plain" aria-haspopup="dialog" onClick={() => setForRoom(true)}>
                 Play with a room
               </Button>
-              {last && (
-                <Button
-                  kind="plain"
-                  onClick={() =>
-                    openAfresh(`${to.onCall}?shift=${last.shift}`, toEntryState(last.shift, { result: last.play }))
-                  }
-                >
-                  See your last score
-                </Button>
-              )}
             </>
           }
         >
@@ -98,7 +112,11 @@ function Start({ problem, siteMenu }: Pick<Props, 'siteMenu'> & { readonly probl
             </p>
           )}
           <p>{RULES}</p>
-          <p>A shift takes about four minutes. Afterwards, you can challenge a colleague to the same one.</p>
+          <p>
+            A shift takes about four minutes. Afterwards, you can challenge a colleague to the same one.{' '}
+            {!records.isHardOffered && `Score ${MIN_SCORE_FOR_HARD} or more to unlock hard shifts.`}
+          </p>
+          {finished.length > 0 && <PastShifts {...{ finished, records }} />}
         </Sheet>
       </div>
       {isForRoom && <RoomDialog onClose={() => setForRoom(false)} />}

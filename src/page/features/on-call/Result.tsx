@@ -1,11 +1,17 @@
 import { type ReactNode, useState } from 'react';
-import { type Deal, getListing, getPoints, getScore, MAX_POINTS, type Tries } from '#runs/on-call/shift.ts';
+import {
+  type Deal,
+  getListing,
+  getPoints,
+  getScore,
+  isHardShift,
+  MAX_POINTS,
+  type Tries,
+} from '#runs/on-call/shift.ts';
 import { type LinkedShift, writeShiftLink } from '#runs/on-call/shiftLink.ts';
 import { incidentIndex } from '#worlds/registry/incidentIndex.prepared.ts';
-import { TOUR_OF_WORLD } from '#worlds/registry/tours.ts';
 import { describeLinkReach, getPermanentUrl } from '../../state/absoluteUrl.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
-import { to } from '../../state/route.ts';
 import { saveFile } from '../../state/saveFile.ts';
 import { readExperience, type ShiftProgress, useIsPlayUnsaved } from '../../state/shifts.ts';
 import { CopyLabel, useCopy } from '../../ui/CopyButton.tsx';
@@ -32,7 +38,7 @@ export function Result({ deals, rival, isRivalsRepeat, isOwnChallenge, progress,
   const squares = deals.map((deal, index) => SQUARES[findGrade(deal, tries[index])!]).join('');
   const link = writeShiftLink({ deals, rival: tries, isRivalsRepeat: isRepeat, rivalsPlayId: playId });
   const url = getPermanentUrl(link, useLiveSession());
-  const challenge = `On call ${squares} ${score}/${maxScore}${isRepeat ? ' (a repeat)' : ''}\n${url}`;
+  const challenge = `On call${isHardShift(deals) ? ' (hard)' : ''} ${squares} ${score}/${maxScore}${isRepeat ? ' (a repeat)' : ''}\n${url}`;
   const { seen } = readExperience();
   const seenCount = incidentIndex.filter(({ id }) => seen.includes(id)).length;
   const { status, copy } = useCopy();
@@ -78,7 +84,7 @@ export function Result({ deals, rival, isRivalsRepeat, isOwnChallenge, progress,
         <p className={styles.note}>This score is a repeat, because you had played some of these incidents before.</p>
       )}
       {rival && isRivalsRepeat && <p className={styles.note}>Your colleague’s score is a repeat.</p>}
-      <ol className={styles.rows}>
+      <ol className={styles.rows} aria-label="Debriefs">
         {deals.map((deal, index) => (
           <Row
             key={deal.incidentId}
@@ -89,14 +95,17 @@ export function Result({ deals, rival, isRivalsRepeat, isOwnChallenge, progress,
           />
         ))}
       </ol>
-      <p className={styles.note}>{`You’ve seen ${seenCount} of the ${incidentIndex.length} incidents.`}</p>
+      <p
+        className={styles.note}
+      >{`Press an incident for its debrief. You’ve seen ${seenCount} of the ${incidentIndex.length} incidents.`}</p>
     </Sheet>
   );
 }
 
 function describeMatch(score: number, rivalScore: number): string {
   if (score === rivalScore) return `It’s a draw. Your colleague scored ${rivalScore} too.`;
-  return `${score > rivalScore ? 'You win' : 'Your colleague wins'} by ${Math.abs(score - rivalScore)} points.`;
+  const outcome = `${score > rivalScore ? 'You win' : 'Your colleague wins'} by ${Math.abs(score - rivalScore)} points.`;
+  return `${outcome} You scored ${score}, and they scored ${rivalScore}.`;
 }
 
 type RowProps = {
@@ -107,29 +116,18 @@ type RowProps = {
 };
 
 function Row({ deal, own, other, onReview }: RowProps) {
-  const { title, setup, world } = getListing(deal);
   const [points, otherPoints] = [getPoints(deal, own), other && getPoints(deal, other)];
   const winner = points === otherPoints ? 'a draw' : points > (otherPoints ?? 0) ? 'you won' : 'they won';
   return (
     <li>
-      <i className={styles.square} data-grade={findGrade(deal, own)} />
-      <span>
-        {title}
-        <span className={styles.links}>
-          <button type="button" aria-label={`Debrief: ${title}`} onClick={onReview}>
-            Debrief
-          </button>{' '}
-          <a href={to.play(setup)} aria-label={`Playground: ${title}`}>
-            Playground
-          </a>{' '}
-          <a href={to.tour(TOUR_OF_WORLD[world].name)} aria-label={`Tour: ${title}`}>
-            Tour
-          </a>
+      <button type="button" className={styles.row} onClick={onReview}>
+        <i className={styles.square} data-grade={findGrade(deal, own)} />
+        <span>{getListing(deal).title}</span>{' '}
+        <span className={styles.points}>
+          <b>{otherPoints === undefined ? points : `${points} : ${otherPoints}`}</b>{' '}
+          {otherPoints !== undefined && winner}
         </span>
-      </span>
-      <span className={styles.points}>
-        <b>{otherPoints === undefined ? points : `${points} : ${otherPoints}`}</b> {otherPoints !== undefined && winner}
-      </span>
+      </button>
     </li>
   );
 }

@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { formatCounted } from '#common/format/format.ts';
 import { dealShift } from '#runs/on-call/shift.ts';
 import { writeShiftLink } from '#runs/on-call/shiftLink.ts';
 import { WORLD_IDS, type WorldId } from '#worlds/registry/ids.ts';
@@ -17,8 +18,10 @@ export const drawSeed = (): number => Math.floor(Math.random() * 2 ** 32);
 export function RoomDialog({ onClose }: { onClose(): void }) {
   const [worlds, setWorlds] = useState<readonly WorldId[]>(WORLD_IDS);
   const [seed, setSeed] = useState(drawSeed);
+  const [isHard, setHard] = useState(false);
   const live = useLiveSession();
-  const link = worlds.length > 0 && writeShiftLink({ deals: dealShift(seed, { worlds }) });
+  const deals = dealShift(seed, { worlds, isHard });
+  const link = deals.length > 0 && writeShiftLink({ deals });
   const url = link && getLiveUrl(link, live);
   const toggle = (world: WorldId, isOn: boolean) =>
     setWorlds(isOn ? [...worlds, world] : worlds.filter((other) => other !== world));
@@ -41,7 +44,7 @@ export function RoomDialog({ onClose }: { onClose(): void }) {
       }
     >
       <fieldset className={styles.systems}>
-        <legend>Everyone gets the same five incidents from these systems:</legend>
+        <legend>{`Everyone gets the same ${link ? formatCounted(deals.length, 'incident') : 'incidents'} from these systems:`}</legend>
         {WORLD_IDS.map((world) => (
           <Checkbox
             key={world}
@@ -51,6 +54,9 @@ export function RoomDialog({ onClose }: { onClose(): void }) {
           />
         ))}
       </fieldset>
+      <p>
+        <Checkbox label="Hard shift: no label names the cause" checked={isHard} onChange={setHard} />
+      </p>
       {url ? <pre className={styles.challenge}>{url}</pre> : <p role="status">Choose at least one system.</p>}
       {url && isLocalUrl(url) && <p>{LOCAL_LINK_WARNING}</p>}
     </Dialog>

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useMemo } from 'react';
 import { formatCounted } from '#common/format/format.ts';
-import { getScore, getStage, MAX_POINTS, MIN_POINTS, PENALTIES, type Tries } from '#runs/on-call/shift.ts';
+import { getScore, getStage, isHardShift, MAX_POINTS, MIN_POINTS, PENALTIES, type Tries } from '#runs/on-call/shift.ts';
 import type { LinkedShift } from '#runs/on-call/shiftLink.ts';
 import { chooseOption, continueShift, findOwnChallenge, startShift, subscribeToShifts } from '../../state/shifts.ts';
 import { Button, type HelpSection, useHelpSection } from '../../ui/index.ts';
@@ -25,6 +25,9 @@ const HELP: HelpSection = {
 };
 
 export const RULES = `Each time, read the picture, and choose the change that stops the damage. An incident is worth ${MAX_POINTS} points. A change that fails costs ${PENALTIES.fails}, and one that only helps costs ${PENALTIES.helps}, but you always keep at least ${MIN_POINTS}. Some incidents take two changes, and the first of those costs nothing. There’s no clock.`;
+
+const HARD_RULES =
+  'In a hard shift, no label names the cause. Watch what the system does, and press any part to read its card.';
 
 type Props = LinkedShift & {
   /** The workshop that it's played for. Each workshop starts afresh. */
@@ -106,7 +109,7 @@ export function Shift(props: Props) {
     <div className={styles.game} data-on-call={progress?.screen ?? 'opening'} onClickCapture={guardClick}>
       <header className={styles.header}>
         {menu}
-        <h1>On call</h1>
+        <h1>{isHardShift(deals) ? 'On call: hard' : 'On call'}</h1>
         <span
           role="img"
           aria-label={`Incident ${Math.max(1, tries.length)} of ${deals.length}`}
@@ -146,6 +149,7 @@ function Opening({ deals, rival, onStart }: LinkedShift & { onStart(): void }) {
         >{`A colleague scored ${rivalScore} of ${maxScore} on this shift. Can you ${rivalScore < maxScore ? 'beat' : 'match'} that?`}</p>
       )}
       <p>{`This shift has ${formatCounted(deals.length, 'incident')}. ${RULES}`}</p>
+      {isHardShift(deals) && <p className={styles.outcome}>{HARD_RULES}</p>}
     </Sheet>
   );
 }

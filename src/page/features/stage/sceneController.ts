@@ -94,11 +94,10 @@ export function createSceneController(
 
   function build(state: SceneInputs): Scene {
     const { frame, selection, playing, speed, highlightedText } = state;
-    const { view } = frame;
     const { script } = state.scenario;
     const { opened, viewMicros, queryEventLog } = session.getState();
     if (highlightedText !== mentions?.text) mentions = findMentions(highlightedText, session.getState().world);
-    const options: SceneOptions = {
+    const runOptions: SceneOptions = {
       mentions,
       highlightedAddresses: state.highlightedAddresses,
       isPaused: !playing,
@@ -120,8 +119,8 @@ export function createSceneController(
           ? queryEventLog({ itemId: selection.id, untilMicros: viewMicros }).map(({ entry }) => entry)
           : undefined,
     };
-    const context = { view, fold: options.fold, script, isPlayground: state.isPlayground };
-    const key = `${state.scenario.preset} ${getLayoutKey(world, context, viewport)}`;
+    const [view, options] = world.editInputs?.(frame.view, runOptions) ?? [frame.view, runOptions];
+    const key = `${state.scenario.preset} ${getLayoutKey(world, { ...options, view }, viewport)}`;
     // A paused picture depends only on its moment, and an entry may name a setting that has changed.
     if (!playing || cachedLayout?.key !== key) legendDebouncer.reset();
     const links = world.getTransientLinks?.(view, state.scenario.preset).join();

@@ -1,5 +1,6 @@
 import { type CSSProperties, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
+import type { SceneDescription } from '#engine/scene/sceneDescription.ts';
 import type { Address, Micros } from '#engine/simulation/kernel/types.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
 import { startFrameLoop } from '#runs/playback/frameLoop.ts';
@@ -50,6 +51,8 @@ type PlayheadProps = Omit<Props, 'scenario' | 'atMicros' | 'plays'> & {
   readonly playhead: Playhead;
   /** What `onPoint` does, if it opens something instead of toggling a target. */
   readonly pointVerb?: string;
+  /** Changes the world's picture. It must keep its identity. */
+  readonly editPicture?: ((stage: SceneDescription) => SceneDescription) | undefined;
 };
 
 /** A playhead's run, as an illustration. */
@@ -61,15 +64,16 @@ export function PlayheadPicture({
   hiddenParts,
   onPoint,
   pointVerb,
+  editPicture,
 }: PlayheadProps) {
   const { scenario } = playhead.session.getState();
   const isStill = !useStore(playhead.store, isPlaying);
   const halt = useStore(playhead.store, ({ halt }) => halt);
   const [controller, setController] = useState<SceneController>();
-  const picture = useMemo(
-    () => drawStory(getWorldModule(scenario.world).get()!.drawing, hiddenParts ?? [], isStill),
-    [scenario.world, hiddenParts, isStill],
-  );
+  const picture = useMemo(() => {
+    const { drawing } = getWorldModule(scenario.world).get()!;
+    return drawStory(editPicture?.(drawing) ?? drawing, hiddenParts ?? [], isStill);
+  }, [scenario.world, editPicture, hiddenParts, isStill]);
 
   useEffect(() => startFrameLoop(playhead.playable).destroy, [playhead]);
 

@@ -33,6 +33,7 @@ const NOUNS: { readonly [Kind in EntryKind]: Noun | undefined } = {
   dares: ['solved dare'],
   seen: ['played incident'],
   missed: undefined,
+  shifts: ['finished shift'],
   tours: ['finished tour'],
   lessonCode: ['lesson of your own', 'lessons of your own'],
   lessonVersions: ['version of a lesson', 'versions of lessons'],

@@ -121,6 +121,22 @@ export const ENTRY_KINDS = {
   dares: define('dares', 'a list of dares', v.array(text)),
   seen: define('incidents\\.seen', 'a list of incidents', v.array(id)),
   missed: define('incidents\\.missed', 'a list of incidents', v.array(id)),
+  shifts: define(
+    'shifts\\.finished',
+    'a list of shifts, each with shift, play and savedAtMs',
+    v.array(
+      v.object({
+        shift: id,
+        play: v.object({
+          tries: v.array(v.array(id)),
+          screen: v.literal('result'),
+          isRepeat: v.boolean(),
+          playId: v.optional(id),
+        }),
+        savedAtMs: index,
+      }),
+    ),
+  ),
   tours: define('tours', 'a list of tours', v.array(id)),
   // A lesson's key can be very long, and a greedy match can then overflow the stack.
   lessonCode: define('lesson\\.[^]+?\\.code', 'a valid lesson, as JSON in a string', lessonText),

@@ -29,6 +29,7 @@ type Run = EntryValue<'copy'>;
 const toText = (value: unknown): string => sortedJson(value as Json);
 const identifyRun = ({ title, link }: Run): string => toText([title, link]);
 const identifyLesson = ({ lesson }: EntryValue<'lessons'>[number]): string => toText(lesson);
+const identifyPlay = ({ shift, play }: EntryValue<'shifts'>[number]): string => `${shift} ${play.playId}`;
 
 /** Returns `wanted`, or else `wanted-2` and so on, and marks it as taken. */
 function claimKey(wanted: string, taken: Set<unknown>): string {
@@ -99,6 +100,8 @@ class Merge {
         return this.addPlace(key, value);
       case 'lessons':
         return this.addLessons(key, value);
+      case 'shifts':
+        return this.addShifts(key, value);
       case 'copy':
         return this.addRuns([value]);
       case 'drafts':
@@ -221,6 +224,12 @@ class Merge {
     const missing = lessons.filter((saved) => !known.has(identifyLesson(saved)));
     const withFreeKeys = missing.map((saved) => ({ ...saved, key: claimKey(saved.key, taken), isKept: true }));
     this.append('lessons', key, withFreeKeys);
+  }
+
+  private addShifts(key: string, shifts: EntryValue<'shifts'>): void {
+    const missing = new Map(shifts.map((shift) => [identifyPlay(shift), shift]));
+    for (const own of this.read<'shifts'>(key) ?? []) missing.delete(identifyPlay(own));
+    this.append('shifts', key, [...missing.values()]);
   }
 
   /** Drafts become copies, because the list of drafts evicts its oldest. */

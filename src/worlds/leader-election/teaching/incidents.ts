@@ -53,6 +53,7 @@ export const deck: Deck<LeaderElection, keyof typeof remedies> = {
       ...leaderless,
       id: 'leader-1',
       title: 'The lease was too short for a slow network',
+      canBeHard: true,
       fault: [{ at: 0, slide: 'delay', to: 700 }],
       options: {
         shorter: [
@@ -77,6 +78,7 @@ export const deck: Deck<LeaderElection, keyof typeof remedies> = {
       ...leaderless,
       id: 'leader-2',
       title: 'An ordinary failover',
+      canBeHard: true,
       fault: [{ at: 0, press: 'kill-leader' }],
       options: {
         shorter: [
@@ -98,6 +100,7 @@ export const deck: Deck<LeaderElection, keyof typeof remedies> = {
       ...waiting,
       id: 'leader-3',
       title: 'Traffic outgrew the workers',
+      canBeHard: true,
       fault: [{ at: 0, slide: 'load', to: 4 }],
       options: {
         workers: ['fixes', 'The leader was assigning jobs promptly, and now there were enough workers to do them.'],
@@ -116,6 +119,7 @@ export const deck: Deck<LeaderElection, keyof typeof remedies> = {
       ...waiting,
       id: 'leader-4',
       title: 'A long lease made every crash an outage',
+      canBeHard: true,
       start: { ...waiting.start, processingMs: 300 },
       fault: [
         { at: 0, press: 'kill-leader' },

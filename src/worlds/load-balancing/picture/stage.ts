@@ -115,6 +115,8 @@ export const stage: SceneDescription<Distribution> = {
       pool: usesAutoscaler(context.view.parameters) ? undefined : { parameter: 'workers', noun: 'worker' },
     }),
 
+  faultlessParameters: { brokenWorkers: [] },
+
   getFaults: (address, { view }) => [
     ...getWorkerFaults(address, view),
     ...(hasNodes(view.parameters) ? getCutOffFaults(address, view) : []),

@@ -48,6 +48,7 @@ export const deck: Deck<Distribution, keyof typeof remedies> = {
       ...failing,
       id: 'balancer-1',
       title: 'One worker slowed down',
+      canBeHard: true,
       fault: [{ at: 0, slide: 'slow', to: 4 }],
       alert: { ...failing.alert, outcomeId: 'gaveUp', threshold: 1 },
       options: {
@@ -64,6 +65,7 @@ export const deck: Deck<Distribution, keyof typeof remedies> = {
       ...failing,
       id: 'balancer-2',
       title: 'One worker failed every job',
+      canBeHard: true,
       fault: [{ at: 0, press: 'break-worker-2' }],
       options: {
         least: ['fails', 'That avoids a slow worker. This one failed its jobs so quickly that it never looked busy.'],
@@ -82,6 +84,7 @@ export const deck: Deck<Distribution, keyof typeof remedies> = {
       ...failing,
       id: 'balancer-3',
       title: 'Health checks restarted busy workers',
+      canBeHard: true,
       start: { ...failing.start, healthTimeoutMs: 1_000, clientTimeoutMs: 8_000, arrivalRatePerSecond: 1 },
       fault: [{ at: 0, slide: 'job-time', to: 3_500 }],
       options: {
@@ -107,6 +110,7 @@ export const deck: Deck<Distribution, keyof typeof remedies> = {
       ...waiting,
       id: 'balancer-4',
       title: 'Retries kept a short stall going',
+      canBeHard: true,
       fault: [{ at: 0, press: 'stall' }],
       alert: { ...waiting.alert, delay: 6 },
       options: {
@@ -129,6 +133,7 @@ export const deck: Deck<Distribution, keyof typeof remedies> = {
       ...waiting,
       id: 'balancer-5',
       title: 'Traffic outgrew the workers',
+      canBeHard: true,
       fault: [{ at: 0, slide: 'load', to: 5.5 }],
       options: {
         workers: ['fixes', 'Seven workers could do more jobs than arrived, so the lines emptied.'],

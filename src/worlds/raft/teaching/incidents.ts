@@ -39,6 +39,7 @@ export const deck: Deck<ReplicatedQueue, keyof typeof remedies> = {
       ...downtime,
       id: 'raft-1',
       title: 'Timeouts tuned for a fast failover met a slow network',
+      canBeHard: true,
       start: { electionTimeoutMinMs: 60, electionTimeoutMaxMs: 100 },
       fault: [{ at: 0, slide: 'delay', to: 80 }],
       options: {
@@ -58,6 +59,7 @@ export const deck: Deck<ReplicatedQueue, keyof typeof remedies> = {
       ...downtime,
       id: 'raft-2',
       title: 'A follower that heard nothing kept calling elections',
+      canBeHard: true,
       fault: blockMessagesTo('server-5'),
       options: {
         longer: [
@@ -82,6 +84,7 @@ export const deck: Deck<ReplicatedQueue, keyof typeof remedies> = {
       ...downtime,
       id: 'raft-3',
       title: 'The leader could send, but not receive',
+      canBeHard: true,
       // Otherwise, the leader would step down only to disrupt its successors.
       start: { leaderStickiness: true },
       fault: blockMessagesTo('leader'),
@@ -109,6 +112,7 @@ export const deck: Deck<ReplicatedQueue, keyof typeof remedies> = {
       ...timeouts,
       id: 'raft-4',
       title: 'The leader crashed, and the cluster replaced it',
+      canBeHard: true,
       fault: [{ at: 0, press: 'kill-leader' }],
       options: {
         patient: [
@@ -133,6 +137,7 @@ export const deck: Deck<ReplicatedQueue, keyof typeof remedies> = {
       ...timeouts,
       id: 'raft-5',
       title: 'The network got too slow for the clients’ timeout',
+      canBeHard: true,
       fault: [{ at: 0, slide: 'delay', to: 40 }],
       options: {
         patient: [

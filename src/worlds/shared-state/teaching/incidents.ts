@@ -51,6 +51,7 @@ export const deck: Deck<SharedState, keyof typeof remedies> = {
       ...duplicates,
       id: 'database-1',
       title: 'Three apps raced for the same job',
+      canBeHard: true,
       fault: [{ at: 0, slide: 'apps', to: 3 }],
       options: {
         skip: ['fixes', 'Reading a job now locked it too, so no other app could see it as free.'],
@@ -69,6 +70,7 @@ export const deck: Deck<SharedState, keyof typeof remedies> = {
       ...duplicates,
       id: 'database-2',
       title: 'A timeout for crashed apps took jobs from slow ones',
+      canBeHard: true,
       start: { ...duplicates.start, apps: 3, claiming: 'conditional' },
       fault: [{ at: 0, slide: 'job-time', to: 4_000 }],
       options: {
@@ -91,6 +93,7 @@ export const deck: Deck<SharedState, keyof typeof remedies> = {
       ...duplicates,
       id: 'database-3',
       title: 'A timeout for stuck locks rolled back slow jobs',
+      canBeHard: true,
       start: { ...duplicates.start, apps: 3, claiming: 'forUpdate', arrivalRatePerSecond: 0.15 },
       fault: [{ at: 0, slide: 'job-time', to: 3_500 }],
       options: {
@@ -116,6 +119,7 @@ export const deck: Deck<SharedState, keyof typeof remedies> = {
       ...missingRows,
       id: 'database-4',
       title: 'Jobs overtook their uploads’ commits',
+      canBeHard: true,
       start: { publishing: 'beforeCommit', replicaLagMs: 100, readFrom: 'anyReplica' },
       fault: [{ at: 0, command: { do: 'slowLink', from: 'web-app', to: 'database', byMs: 800, bothWays: false } }],
       options: {
@@ -141,6 +145,7 @@ export const deck: Deck<SharedState, keyof typeof remedies> = {
       ...missingRows,
       id: 'database-5',
       title: 'Reads were moved to a replica that lags',
+      canBeHard: true,
       start: { replicaLagMs: 6_000 },
       fault: [{ at: 0, command: { do: 'set', parameter: 'readFrom', value: 'anyReplica' } }],
       options: {

@@ -50,6 +50,8 @@ export const stage: SceneDescription<Streams> = {
     }),
   ],
 
+  faultlessParameters: { poisonItems: [] },
+
   getFaults: (address, { view }) => getCutOffFaults(address, view),
 
   getExpiryMicros: ({ view }) => (usesLeases(view.parameters) ? getExpiryTickMicros(view) : undefined),

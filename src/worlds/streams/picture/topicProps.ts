@@ -157,7 +157,7 @@ export function describeReader(partition: Partition, ownership: Ownership, conte
       const log = getLog(getTopics(view), partition);
       if (held.isPaused && held.position < log.firstIndex) return warn(`${name} is stuck: its offset is gone`, 'stuck');
       const blocker = findBlocker(by, partition, view);
-      if (blocker !== undefined)
+      if (blocker !== undefined && !context.hidesCauses)
         return warn(`blocked: record ${blocker} has failed`, `blocked by record ${blocker}`, 'blocked');
       const labels = usesLeases(view.parameters)
         ? [`lease: ${name}`, `lease: ${short}`]

@@ -52,6 +52,7 @@ export const deck: Deck<Streams, keyof typeof remedies> = {
       ...lag,
       id: 'stream-1',
       title: 'One poison message blocked its partition',
+      canBeHard: true,
       fault: [{ at: 0, press: 'poison-next' }],
       options: {
         aside: [
@@ -73,6 +74,7 @@ export const deck: Deck<Streams, keyof typeof remedies> = {
       ...lag,
       id: 'stream-2',
       title: 'One customer overloaded one partition',
+      canBeHard: true,
       fault: [{ at: 0, command: { do: 'set', parameter: 'hotKey', value: true } }],
       options: {
         aside: [
@@ -97,6 +99,7 @@ export const deck: Deck<Streams, keyof typeof remedies> = {
       ...lag,
       id: 'stream-3',
       title: 'Traffic outgrew two consumers',
+      canBeHard: true,
       start: { ...lag.start, consumers: 2, arrivalRatePerSecond: 2 },
       fault: [{ at: 0, slide: 'load', to: 4.5 }],
       options: {

@@ -137,10 +137,24 @@ function findAlerts(context: Context): Alerts {
   };
 }
 
+/** A part that doesn't run still looks that way. */
+function findOutages(context: Context): Alerts {
+  const find = (address: Address) =>
+    context.view.process(address)!.status === 'up' ? undefined : findFaultAlert(address, context);
+  return {
+    users: find(USERS),
+    payments: find(PAYMENTS),
+    cache: find(CACHE),
+    database: find(DATABASE),
+    queue: find(QUEUE),
+  };
+}
+
 /** Every shape of a frame asks with the same context. */
 const alertsByContext = new WeakMap<Context, Alerts>();
 
 export function getAlerts(context: Context): Alerts {
+  if (context.hidesCauses) return findOutages(context);
   if (!alertsByContext.has(context)) alertsByContext.set(context, findAlerts(context));
   return alertsByContext.get(context)!;
 }

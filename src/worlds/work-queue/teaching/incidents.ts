@@ -74,6 +74,7 @@ export const deck: Deck<WorkQueue, keyof typeof remedies> = {
       ...deadLetters,
       id: 'queue-2',
       title: 'Jobs outgrew their timeout',
+      canBeHard: true,
       start: { ...deadLetters.start, arrivalRatePerSecond: 0.6 },
       trySeconds: 36,
       fault: [{ at: 0, slide: 'job-time', to: 2_000 }],
@@ -121,6 +122,7 @@ export const deck: Deck<WorkQueue, keyof typeof remedies> = {
       ...duplicates,
       id: 'queue-4',
       title: 'Jobs outlasted the visibility timeout',
+      canBeHard: true,
       fault: [{ at: 0, slide: 'job-time', to: 4_000 }],
       options: {
         renew: [
@@ -142,6 +144,7 @@ export const deck: Deck<WorkQueue, keyof typeof remedies> = {
       ...duplicates,
       id: 'queue-5',
       title: 'Late replies made the producer resend',
+      canBeHard: true,
       fault: [{ at: 0, command: { do: 'slowLink', from: 'broker', to: 'producer-1', byMs: 2_500 } }],
       options: {
         renew: ['fails', 'That protects long jobs, but these finished in time. The copies came from the producer.'],

@@ -8,7 +8,7 @@ const LEFT_OUT = {
   'a room’s keys and records':
     'lead lead.x notes phone joined detached nameDraft planDraft played said position.x record.x hands.x',
   'this device’s settings': 'theme singleKeys codeWidth stack author lessonOrder chosenDare.x',
-  'where this browser has been': 'bookmark.x tourProgress.x playedScenarios shifts shifts.finished',
+  'where this browser has been': 'bookmark.x tourProgress.x playedScenarios shifts',
   'one tab’s state':
     'tabId fileTab fileTab.program steps unload entry.x setup tab.x dare.x ownActions goal projected build.wall withheld.x typed.x.x',
   'the start of a text’s keys, which end in code and versions': 'build.x lesson.x story.x',

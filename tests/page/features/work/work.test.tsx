@@ -96,6 +96,21 @@ test('only a file with finished tours has version 3, and they join the browserâ€
   expect(snapshot()['lockstep.tours']).toEqual(['streams', 'raft', 'queues']);
 });
 
+test('finished shifts need version 6, and join the browserâ€™s once, without their room', async () => {
+  const key = 'lockstep.shifts.finished';
+  const play = { tries: [['aside']], screen: 'result', isRepeat: false };
+  const old = { shift: '1_stream-1.1', play, savedAtMs: 1 };
+  const hard = { shift: 'hard-1_stream-1.1', play: { ...play, playId: 'x7' }, savedAtMs: 2 };
+  store({ [key]: [old, { ...hard, play: { ...hard.play, room: 'workshop' } }] });
+  const text = download();
+  expect(JSON.parse(text).version).toBe(6);
+  clear();
+  store({ [key]: [old] });
+  expect(unwrap(await open(text)).added.shifts).toBe(1);
+  expect(unwrap(await open(text)).added).toEqual({});
+  expect(snapshot()[key]).toEqual([old, hard]);
+});
+
 const TESTS_KEY = 'lockstep.build.raft.tests';
 const createTests = (from: number, length: number) =>
   Array.from({ length }, (_, index) => ({ plan: createPlan(from + index), sentence: 'Two leaders.' }));

@@ -17,6 +17,7 @@ const FIRST_VERSIONS: { readonly [kind: string]: number } = {
   storyVersions: 4,
   seen: 5,
   missed: 5,
+  shifts: 6,
 };
 
 export function getFirstVersion({ kind, value }: { readonly kind: string; readonly value: unknown }): number {

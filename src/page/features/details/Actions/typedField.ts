@@ -52,7 +52,7 @@ const CLOCK_TIME = /^(?:(\d+):)?(\d+):([0-5]?\d(?:\.\d+)?) *s?$/;
 /** In "1,500" the comma may separate thousands or decimals, but not in "0,750". */
 const AMBIGUOUS_COMMA = /(?<![\d:])[1-9]\d{0,2},\d{3}(?!\d)/;
 
-/** "300/min", "40 invoices per hour", "5 a second". */
+/** "300/min", "40 invoices per hour". */
 const RATE = /^([\d.]+)[a-z ]*?(?:\/| per | an? ) *([a-z]+)$/i;
 
 function parseTimeMs(text: string): number | undefined {
@@ -75,7 +75,7 @@ function describeRange(field: TypedField): string {
   const { kind, scale, min, max, isInteger } = field;
   const range = `from ${formatField(field, min)} to ${formatField(field, max)}`;
   if (kind === 'duration') return `a time ${range}, such as 30 s or 5 min`;
-  if (kind === 'rate') return `a rate ${range} a second, such as 5 or 300/min`;
+  if (kind === 'rate') return `a rate ${range} ${field.unit}, such as 5 or 300/min`;
   return `${kind === 'seconds' ? 'seconds' : isInteger && scale === 1 ? 'a whole number' : 'a number'} ${range}`;
 }
 

@@ -7,11 +7,11 @@ import type { CSharpEstimate, WorkshopContent } from './workshop.ts';
 /** How notes give a level's duration: “*Poison*, 8 minutes”. */
 const LEVEL_MINUTES = /(\*[^*]+\*), [\d.]+ minutes/g;
 
-function withEstimate(step: Step, { minutes, note, replacesNotes, suppliedLevel }: CSharpEstimate): Step {
+function withEstimate(step: Step, { minutes, note, suppliedLevel }: CSharpEstimate): Step {
   const byLevel = [minutes].flat();
   let index = 0;
   const notes = step.notes?.replace(LEVEL_MINUTES, (_, title) => `${title}, ${byLevel[index++]} minutes`);
-  const paragraphs = (replacesNotes ? [note] : [note, notes]).filter((text) => text !== undefined);
+  const paragraphs = [note, notes].filter((text) => text !== undefined);
   return {
     ...step,
     minutes: sum(byLevel),

@@ -39,7 +39,7 @@ const LEADING_TIPS: { readonly [room in RoomKind]: readonly string[] } = {
     'After a rehearsal, press “Start a new workshop” beside the QR code, so that the room doesn’t see your code.',
     `${MENU_TIP}.`,
     BUTTON_TIP,
-    `At a goal, let people try before you press “Show a solution”. At a bet or a choice, count hands and enter the numbers on the screen. It runs a choice’s options by those numbers. ${NO_VOTES_TIP}`,
+    `At a goal, let people try before you press “Show a solution”. At a bet, a choice or an incident, count hands and enter the numbers on the screen. It runs a choice’s options by those numbers. ${NO_VOTES_TIP}`,
   ],
 };
 
@@ -55,7 +55,7 @@ export const getPreparationSteps = (
 ];
 
 /** For the notes of each step that offers the take-home. */
-export const TAKE_HOME_NOTES = `Before people leave, ask them to press *${SAVE_TAKE_HOME}* on their own devices, and wait until they have the file.`;
+export const TAKE_HOME_NOTES = `Before people leave, ask them to press *${SAVE_TAKE_HOME}* on their own devices, and wait until they have the file. Then press “Keep this workshop”.`;
 
 /** Opens the notes of a workshop's first step with the editor. */
 export const PAIRING_NOTES =

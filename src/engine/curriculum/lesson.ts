@@ -39,5 +39,5 @@ export type NamePair = {
   readonly is: string;
 };
 
-/** The last step of every workshop. The page must recognise it before the steps have loaded, because it opens the playground. */
+/** The optional step at the end of every workshop. The page must recognise it before the steps have loaded, because it opens the playground. */
 export const PLAYGROUND_STEP_ID = 'sandbox';

@@ -1,4 +1,5 @@
 import { PLAYGROUND_STEP_ID, type StageId, stageIds } from './lesson.ts';
+import { isShift } from './shiftStep.ts';
 import { type Detour, type FixStep, getStepIds, isChoiceAfter, isPlayed, type Step } from './step.ts';
 import type { VerdictFix } from './verdict.ts';
 import type { WorkshopContent } from './workshop.ts';
@@ -109,6 +110,6 @@ export function findStep({ all }: LessonPath, id: string | undefined): PlacedSte
   return all.get(id) ?? [...all.values()].find(({ step }) => getStepIds(step).includes(id));
 }
 
-/** Whether a learner at this step has finished the workshop: at most the playground follows. */
+/** Whether a learner at this step has finished the workshop: at most the shift and the playground follow. */
 export const isFinalStep = ({ main }: LessonPath, { index }: PlacedStep): boolean =>
-  main.slice(index + 1).every(({ step }) => step.id === PLAYGROUND_STEP_ID);
+  main.slice(index + 1).every(({ step }) => isShift(step) || step.id === PLAYGROUND_STEP_ID);

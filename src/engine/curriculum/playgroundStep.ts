@@ -1,10 +1,9 @@
 import type { PlaygroundId } from '../simulation/scenarios/playgroundPreset.ts';
 import { PLAYGROUND_STEP_ID } from './lesson.ts';
 import type { ReadStep } from './step.ts';
-import type { CSharpEstimate } from './workshop.ts';
 
 /**
- * A workshop's last step. A learner gets the playground, and only a projector shows this text, above the dares.
+ * An optional step after the shift. A learner gets the playground, and only a projector shows this text, above the dares.
  * It is in no section, so custom lessons can't import it.
  */
 export const createPlaygroundStep = (preset: PlaygroundId): ReadStep<PlaygroundId> => ({
@@ -17,6 +16,7 @@ export const createPlaygroundStep = (preset: PlaygroundId): ReadStep<PlaygroundI
   notes:
     'Everyone plays on their own phone, which checks their dares. After eight minutes, ask people how they did it. To show a solution, press *Play on the screen*. In a live room, the phones follow along, and the screen counts how many people have solved each dare.',
   ifRunningLate: 'Leave the dares as homework.',
+  needs: [],
   sections: [],
 });
 
@@ -27,10 +27,3 @@ export const createShortPlaygroundStep = (preset: PlaygroundId): ReadStep<Playgr
   notes:
     'There’s time for one dare, so leave the others as homework. Everyone plays on their own phone. After four minutes, ask one person how they did it. To show their solution, press *Play on the screen*. In a live room, the screen counts how many people have solved each dare.',
 });
-
-/** For a C# plan that needs the playground's time. */
-export const PLAYGROUND_AS_HOMEWORK: CSharpEstimate = {
-  minutes: 1,
-  note: 'C# needs this step’s time, so leave the dares as homework.',
-  replacesNotes: true,
-};

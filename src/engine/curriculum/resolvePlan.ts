@@ -2,8 +2,10 @@ import { withEstimates } from './csharpEstimates.ts';
 import { stageIds } from './lesson.ts';
 import { findStep, getLessonPath, type PlacedStep } from './lessonPath.ts';
 import { type AboutSteps, PLAN_LENGTHS, type Plan, type PlanLength } from './plan.ts';
+import { isShift, toShiftDetour } from './shiftStep.ts';
 import type { Detour, Step } from './step.ts';
 import { findEarlierBuild, getNeeds, listPlannableSteps } from './stepNeeds.ts';
+import { isRecap } from './takeHome.ts';
 import type { WorkshopContent } from './workshop.ts';
 
 /** A step that the plan didn't name, and the one that brought it along. */
@@ -104,7 +106,11 @@ function createPlannedContent(content: WorkshopContent, planned: readonly Placed
     };
   }
 
-  const adapted = planned.map(({ stage, step }) => ({ stage, original: step, step: adapt(step, []) }));
+  const shiftDetours = getLessonPath(content).main.flatMap(({ step }) => (isShift(step) ? toShiftDetour(step) : []));
+  const withShiftOffer = (step: Step): Step =>
+    isRecap(step) ? { ...step, more: [...(step.more ?? []), ...shiftDetours] } : step;
+
+  const adapted = planned.map(({ stage, step }) => ({ stage, original: step, step: adapt(withShiftOffer(step), []) }));
   const getSteps = (stage: string) => adapted.filter((placed) => placed.stage === stage).map(({ step }) => step);
   const stages = Object.fromEntries(stageIds.map((stage) => [stage, getSteps(stage)]));
   const removedLinks = adapted.flatMap(({ original, step }) => listRemovedLinks(original, step.more));

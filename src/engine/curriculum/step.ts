@@ -59,7 +59,7 @@ type StepBase<Id extends string> = StepRun<Id> & {
   /** For a workshop's first step. */
   readonly preview?: Preview;
   readonly more?: readonly Detour<Id>[];
-  /** The ids of the steps that a plan brings along, besides those that `getNeeds` infers. For a program, instead of those. */
+  /** The ids of the steps that a plan brings along, besides those that `getNeeds` infers. An empty list, or a program's, replaces those. */
   readonly needs?: readonly string[];
   readonly mentions?: readonly Mention[];
   /** The ids by which custom lessons import this step, instead of its own. They are stored, so they must not change. */

@@ -44,6 +44,7 @@ export function getNeeds(path: LessonPath, placed: PlacedStep): readonly string[
   const { all } = path;
   const { step, previous, detour } = placed;
   if (step.kind === 'program' && step.needs !== undefined) return step.needs;
+  if (step.needs?.length === 0) return [];
   const followsPrevious = detour !== undefined || continues(all.get(previous ?? '')?.step, step);
   const recalled =
     step.kind === 'ask' && step.recalls !== undefined

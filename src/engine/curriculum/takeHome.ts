@@ -1,5 +1,6 @@
 import { PLAYGROUND_STEP_ID } from './lesson.ts';
 import type { PlacedStep } from './lessonPath.ts';
+import { isShift } from './shiftStep.ts';
 import type { ReadStep, Step } from './step.ts';
 
 export const SAVE_TAKE_HOME = 'Save my take-home';
@@ -7,9 +8,16 @@ export const SAVE_TAKE_HOME = 'Save my take-home';
 export const isRecap = (step: Step): step is ReadStep & { readonly part: 'takeaways' } =>
   step.kind === 'read' && step.part === 'takeaways';
 
-/** People save their take-home at the recap, and at the last step unless that is the playground after a recap. */
+/** The recap and the shift offer the take-home themselves. */
+export const hasOwnTakeHome = (step: Step): boolean => isRecap(step) || isShift(step);
+
+/**
+ * A room saves its take-home at the shift, or else at the recap. It also does at the last step, unless that is the
+ * playground after one of those.
+ */
 export function offersTakeHome(main: readonly PlacedStep[], step: Step): boolean {
-  if (isRecap(step)) return true;
-  const followsRecap = step.id === PLAYGROUND_STEP_ID && main.slice(-2).some((placed) => isRecap(placed.step));
-  return step.id === main.at(-1)?.step.id && !followsRecap;
+  const steps = main.map((placed) => placed.step);
+  if (hasOwnTakeHome(step)) return step.id === steps.findLast(hasOwnTakeHome)?.id;
+  const followsOffer = step.id === PLAYGROUND_STEP_ID && steps.slice(-2).some(hasOwnTakeHome);
+  return step.id === steps.at(-1)?.id && !followsOffer;
 }

@@ -10,8 +10,6 @@ export type CSharpEstimate = {
   readonly minutes: number | readonly number[];
   /** Opens the step's notes. A step that gives up time says here what to leave out. */
   readonly note?: string;
-  /** The step's own notes no longer apply. */
-  readonly replacesNotes?: true;
   /** The level whose solution people paste instead of writing it. */
   readonly suppliedLevel?: string;
 };

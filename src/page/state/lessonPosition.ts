@@ -46,6 +46,8 @@ export type StepState = {
   readonly isSolution?: boolean;
   /** The step's shift of *On call* fills the window. */
   readonly isShiftOpen?: boolean;
+  /** The projector has gone on from the shift to the closing screen. */
+  readonly isClosing?: boolean;
   /** The participant followed the presenter until they opened that shift. */
   readonly wasFollowing?: boolean;
   /** The options of a choice whose verdicts the user has seen. */

@@ -11,19 +11,21 @@ import {
   expectAbsent,
   findAccessibilityViolations,
   getHorizontalOverflow,
+  getStageRegion,
   LAPTOP,
   node,
   openControls,
   PHONE,
   PROJECTOR,
   panel,
+  pressPageDown,
   primaryButton,
   reloadWhenIdle,
   test,
 } from '../../support/journey.ts';
 import { liveTest } from '../../support/liveSession.ts';
 
-const RECAP = '#/learn/04-consensus?step=recap';
+const SHIFT = '#/learn/04-consensus?step=shift';
 
 const controls = (page: Page) => page.getByRole('region', { name: 'Controls' });
 const dares = (page: Page) => page.getByRole('list', { name: 'Dares' }).getByRole('listitem');
@@ -54,42 +56,45 @@ test('on a phone, the whole dare fits below the set-ups', async ({ open }) => {
 test.for([
   ['a laptop', LAPTOP],
   ['a phone', PHONE],
-] as const)('on %s, a workshop ends in its playground, with all of its set-ups', async ([, device], { open }) => {
-  const { page } = await open(RECAP, device);
-  await panel(page).getByRole('button', { name: 'Next', exact: true }).click();
-  await controls(page).waitFor();
-  await waitForSetup(page, 0);
-  await button(page, 'Next: Workshop 5').waitFor();
-  expect(await getHorizontalOverflow(page)).toBeLessThanOrEqual(0);
-  expect(await findAccessibilityViolations(page)).toEqual([]);
+] as const)(
+  'on %s, a workshop’s last step offers its playground, with all of its set-ups',
+  async ([, device], { open }) => {
+    const { page } = await open(SHIFT, device);
+    await button(page, 'Try the playground').click();
+    await controls(page).waitFor();
+    await waitForSetup(page, 0);
+    await button(page, 'Next: Workshop 5').waitFor();
+    expect(await getHorizontalOverflow(page)).toBeLessThanOrEqual(0);
+    expect(await findAccessibilityViolations(page)).toEqual([]);
 
-  await killServer(page, 2);
-  await reloadWhenIdle(page);
-  await controls(page).waitFor();
-  await crashed(page, 2).waitFor();
+    await killServer(page, 2);
+    await reloadWhenIdle(page);
+    await controls(page).waitFor();
+    await crashed(page, 2).waitFor();
 
-  if (device === PHONE) await openControls(page, 'Dares');
-  await pickSetup(page, 'Exactly once');
-  await waitForSetup(page, 2);
-  await button(page, 'Pause').waitFor();
-  expect(page.url()).toMatch(/#\/learn\/04-consensus\?.*step=sandbox.*s=sandbox-exactly-once/);
-  await reloadWhenIdle(page);
-  await waitForSetup(page, 2);
-  await page.goBack();
-  await crashed(page, 2).waitFor();
+    if (device === PHONE) await openControls(page, 'Dares');
+    await pickSetup(page, 'Exactly once');
+    await waitForSetup(page, 2);
+    await button(page, 'Pause').waitFor();
+    expect(page.url()).toMatch(/#\/learn\/04-consensus\?.*step=sandbox.*s=sandbox-exactly-once/);
+    await reloadWhenIdle(page);
+    await waitForSetup(page, 2);
+    await page.goBack();
+    await crashed(page, 2).waitFor();
 
-  await page.goBack();
-  await panel(page).getByRole('heading', { name: 'Check these on Monday' }).waitFor();
-  await page.goForward();
-  await button(page, 'Next: Workshop 5').click();
-  await panel(page).waitFor();
-  expect(page.url()).toContain('#/learn/05-streams');
-});
+    await page.goBack();
+    await panel(page).getByRole('heading', { name: 'Your shift on call' }).waitFor();
+    await page.goForward();
+    await button(page, 'Next: Workshop 5').click();
+    await panel(page).waitFor();
+    expect(page.url()).toContain('#/learn/05-streams');
+  },
+);
 
 test.for([
   ['01-work-queues', 'sandbox-queue'],
   ['02-sharing-work', 'sandbox-balancer'],
-])('a released link to the last step of %s opens %s', async ([lesson, preset], { open }) => {
+])('a released link to the playground step of %s opens %s', async ([lesson, preset], { open }) => {
   const query = `stage=reflect&step=sandbox&s=${preset}&do=crash:worker-1@1000&t=2000&e=5`;
   const { page } = await open(`#/learn/${lesson}?${query}`, LAPTOP);
   await controls(page).waitFor();
@@ -99,10 +104,10 @@ test.for([
 });
 
 test('a change to the projector theme and back keeps the run', async ({ open }) => {
-  const { page } = await open(RECAP, LAPTOP);
+  const { page } = await open(SHIFT, LAPTOP);
   const setTheme = (theme: string) =>
     page.evaluate((name) => document.documentElement.setAttribute('data-theme', name), theme);
-  await panel(page).getByRole('button', { name: 'Next', exact: true }).click();
+  await button(page, 'Try the playground').click();
   await controls(page).waitFor();
   await killServer(page, 2);
 
@@ -116,42 +121,46 @@ test('a change to the projector theme and back keeps the run', async ({ open }) 
   expect(page.url()).toContain('crash:server-2');
 });
 
-liveTest('in a room, each phone plays the last step by itself, and the projector shows the dares', async ({ room }) => {
-  const projector = await room.openPresenter(PROJECTOR);
-  const first = await room.openParticipant();
-  await projector.getByRole('dialog').getByText('1 here').waitFor();
-  await projector.keyboard.press('Escape');
-  await projector.evaluate((hash) => location.assign(hash), RECAP);
-  await button(first, 'Save my take-home').waitFor();
+liveTest(
+  'in a room, each phone plays the playground step by itself, and the projector shows the dares',
+  async ({ room }) => {
+    const projector = await room.openPresenter(PROJECTOR);
+    const first = await room.openParticipant();
+    await projector.getByRole('dialog').getByText('1 here').waitFor();
+    await projector.keyboard.press('Escape');
+    await projector.evaluate((hash) => location.assign(hash), SHIFT);
+    for (const label of ['Show the answers', 'Finish']) await pressPageDown(projector, label);
+    await button(first, 'Save my take-home').waitFor();
 
-  await projector.keyboard.press('PageDown');
-  await panel(projector).getByRole('heading', { name: 'Playground' }).waitFor();
-  expect(await dares(projector).allInnerTexts()).toEqual(
-    playgrounds[0]!.dares.map(({ say }) => `${say} Solved by 0 of 1`),
-  );
-  await dare(first).waitFor();
-  await killServer(first, 2);
+    await button(projector, 'Try the playground').click();
+    await panel(projector).getByRole('heading', { name: 'Playground' }).waitFor();
+    expect(await dares(projector).allInnerTexts()).toEqual(
+      playgrounds[0]!.dares.map(({ say }) => `${say} Solved by 0 of 1`),
+    );
+    await dare(first).waitFor();
+    await killServer(first, 2);
 
-  const latecomer = await room.openParticipant();
-  await dare(latecomer).waitFor();
-  await killServer(latecomer, 3);
-  await expectAbsent(crashed(latecomer, 2));
-  await expectAbsent(crashed(projector, 2));
+    const latecomer = await room.openParticipant();
+    await dare(latecomer).waitFor();
+    await killServer(latecomer, 3);
+    await expectAbsent(crashed(latecomer, 2));
+    await expectAbsent(crashed(projector, 2));
 
-  await first.reload();
-  await crashed(first, 2).waitFor();
-  await button(first, 'Next: Workshop 5').waitFor();
-  await expectAbsent(button(first, 'With the screen'));
+    await first.reload();
+    await crashed(first, 2).waitFor();
+    await button(first, 'Next: Workshop 5').waitFor();
+    await expectAbsent(button(first, 'With the screen'));
 
-  await button(projector, 'Play on the screen').click();
-  await controls(projector).waitFor();
-  await first.getByText('following the screen').waitFor();
-  await projector.keyboard.press('PageUp');
-  await dare(first).waitFor();
+    await button(projector, 'Play on the screen').click();
+    await controls(projector).waitFor();
+    await first.getByText('following the screen').waitFor();
+    await projector.keyboard.press('PageUp');
+    await dare(first).waitFor();
 
-  await button(projector, 'Previous step').click();
-  for (const phone of [first, latecomer]) await button(phone, 'Save my take-home').waitFor();
-});
+    await button(projector, 'Previous step').click();
+    for (const phone of [first, latecomer]) await button(phone, 'Save my take-home').waitFor();
+  },
+);
 
 liveTest(
   'the projector counts a solved dare, and a following phone arms a button in another set-up',
@@ -223,4 +232,21 @@ liveTest('the dares of every set-up fit the projector', async ({ room }) => {
       const { y, height } = (await button(projector, 'Play on the screen').boundingBox())!;
       expect.soft(y + height, preset).toBeLessThanOrEqual((await primaryButton(projector).boundingBox())!.y);
     }
+});
+
+test('on a projector, P leaves only the picture and its status line', async ({ open }) => {
+  const { page } = await open('#/play?s=sandbox-raft&theme=projector', PROJECTOR);
+  await button(page, 'Picture only').waitFor();
+  await page.keyboard.press('p');
+  await controls(page).waitFor({ state: 'hidden' });
+  expect(await page.locator('header button:visible, [aria-label="How it is doing"] button:visible').count()).toBe(1);
+  expect((await getStageRegion(page).boundingBox())!.width).toBe(PROJECTOR.viewport.width);
+  const statusPx = await page
+    .locator('[data-status]')
+    .evaluate((text) => Number.parseFloat(getComputedStyle(text).fontSize));
+  expect(statusPx).toBeGreaterThan(0.04 * PROJECTOR.viewport.height);
+  await killServer(page, 2);
+  expect(await findAccessibilityViolations(page)).toEqual([]);
+  await page.keyboard.press('Escape');
+  await controls(page).waitFor();
 });

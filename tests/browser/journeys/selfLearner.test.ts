@@ -136,7 +136,7 @@ test.for(Object.entries(CORE_IDEAS))(
     for (let presses = 0; ; presses++) {
       const { step, label } = await readScreen(page);
       expect(presses, `stuck at “${label}” in ${page.url()}`).toBeLessThan(MAX_PRESSES);
-      if (step === 'sandbox') break;
+      if (step === 'shift') break;
       labels.push(label);
       stages.add(/stage=(\w+)/.exec(page.url())?.[1] ?? 'context');
       const recordFaults = async () =>

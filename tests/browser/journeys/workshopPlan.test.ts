@@ -28,7 +28,7 @@ const getLastMinute = async (page: Page) =>
 
 test('a trainer ticks steps on the run sheet, and the times, the link and the QR code follow', async ({ open }) => {
   const { page } = await open('#/run-sheet/01-work-queues?steps=naive,recap');
-  await expect.poll(() => getLastMinute(page)).toBe(7);
+  await expect.poll(() => getLastMinute(page)).toBe(6);
   const status = page.getByRole('region', { name: 'Your plan' }).getByRole('status');
 
   await checkbox(page, 'Two deliveries, one result').click();

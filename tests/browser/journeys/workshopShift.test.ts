@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright';
-import { listOptions } from '#runs/on-call/shift.ts';
+import { getStage, listOptions } from '#runs/on-call/shift.ts';
 import { lessons } from '#worlds/registry/lessons.ts';
 import {
   button,
@@ -18,9 +18,14 @@ import {
   waitForIdle,
 } from '../../support/journey.ts';
 import { liveTest } from '../../support/liveSession.ts';
+import { listRightMoves } from '../../support/rightMoves.ts';
 
 const DEALS = ['stream-1', 'stream-5', 'stream-2'].map((incidentId) => ({ incidentId, seed: 1 }));
-const STEP = '#/learn/05-streams?steps=recap,shift';
+const WEB_DEALS = [
+  { incidentId: 'web-3', seed: 1 },
+  { incidentId: 'web-4', seed: 1 },
+  { incidentId: 'web-1', seed: 3 },
+];
 /** Two lines, for a full room's scores. */
 const SCORES_HEIGHT_PX = 80;
 const game = (page: Page) => page.locator('[data-on-call]');
@@ -63,10 +68,55 @@ test('a learner opens the shift from the recap, and only then loads the game', a
   await game(page).getByText('100 points').waitFor();
 });
 
-test('a projector without a server shows the shift’s QR code', async ({ open }) => {
-  const { page } = await open(`${STEP}&theme=projector`, PROJECTOR);
-  await pressPageDown(page, 'Next');
-  await page.getByRole('img', { name: 'A QR code of the shift’s link' }).waitFor();
+test('without a server, a room votes by hand, and a clicker leads from the recap to the closing screen', async ({
+  open,
+}) => {
+  const { page } = await open('#/workshop/7/45?step=recap&theme=projector', PROJECTOR);
+  const options = page.getByRole('group', { name: 'What do you change?' }).getByRole('button');
+  for (const label of ['Next', 'Start the shift']) await pressPageDown(page, label);
+  await game(page).waitFor();
+  const moves = WEB_DEALS.map((deal) => listRightMoves(deal));
+  expect(moves.flat().length).toBeGreaterThan(WEB_DEALS.length);
+  for (const [index, deal] of WEB_DEALS.entries()) {
+    for (const [move, optionId] of moves[index]!.entries()) {
+      const position = listOptions(getStage(deal, moves[index]!.slice(0, move))).findIndex(({ id }) => id === optionId);
+      while (!(await options.first().isVisible())) await page.keyboard.press('PageDown', { delay: 300 });
+      const field = page.getByLabel(`People for answer ${position + 1}`);
+      expect(await field.inputValue()).toBe('');
+      // The first incident has only a clicker.
+      if (index === 0) for (let count = 0; count <= position; count++) await page.keyboard.press('PageUp');
+      else {
+        await page.keyboard.press('h');
+        await page.keyboard.type('2');
+        await field.fill('7');
+        await button(page, 'Run the most popular').waitFor();
+      }
+      await page.keyboard.press('PageDown');
+      await page.locator('[data-on-call="try"]').waitFor();
+      await leaveScreen(page);
+    }
+    await button(page, '(Next incident|See your score)').waitFor();
+    await page.keyboard.press('PageDown');
+  }
+  await page.getByRole('heading', { name: '300 of 300' }).waitFor();
+  await reloadWhenIdle(page);
+  await page.getByRole('heading', { name: '300 of 300' }).waitFor();
+  expect(await findAccessibilityViolations(page)).toEqual([]);
+  const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Keep this workshop').click()]);
+  expect(readFileSync(await download.path(), 'utf8')).toContain('7 voted for it');
+
+  const address = await page.getByRole('region', { name: 'The take-home' }).getByText('#/').innerText();
+  const { page: phone } = await open(address.slice(address.indexOf('#')), PHONE);
+  await primaryButton(phone).getByText('Save my take-home').waitFor();
+});
+
+test('the address of a 45-minute plan continues at a step that the plan has since dropped', async ({ open }) => {
+  const steps = 'five-servers,kill-the-leader,log,quorum,partition,starter,three-continents,build,recap'.split(',');
+  const place = { stage: 'discuss', step: 'three-continents', plan: { steps }, isFinished: false, savedAtMs: 1 };
+  const { page } = await open('#/workshops');
+  await page.evaluate((json) => localStorage.setItem('lockstep.place.04-consensus', json), JSON.stringify(place));
+  await page.evaluate(() => location.assign('#/workshop/4/45'));
+  await page.getByRole('navigation', { name: 'Steps' }).getByText('7 of 10').waitFor();
 });
 
 liveTest('two phones play at their own pace, and the screen ranks their first plays', async ({ room }) => {
@@ -102,6 +152,9 @@ liveTest('two phones play at their own pace, and the screen ranks their first pl
     .waitFor();
   expect(await findAccessibilityViolations(projector)).toEqual([]);
 
+  await pressPageDown(projector, 'Finish');
+  await projector.getByRole('heading', { name: '260 of 300' }).waitFor();
+  await projector.getByRole('region', { name: 'The take-home' }).getByRole('img').waitFor();
   await primaryButton(projector).getByText('Back to the step').click();
   await projector.getByRole('heading', { name: 'Check these on Monday' }).waitFor();
   await playIncident(slow, 1, ['fewer']);
@@ -156,7 +209,10 @@ liveTest.for(lessons)('the answers of $id fit the screen', async ({ id }, { room
   await pressPageDown(projector, 'Next');
   await pressPageDown(projector, 'Show the answers');
   const lastIncident = panel(projector).getByRole('region').last();
-  await lastIncident.getByText('Works').waitFor();
+  await lastIncident
+    .getByText(/^(Works|Half of the fix):/)
+    .first()
+    .waitFor();
   const [incident, foot] = [await lastIncident.boundingBox(), await primaryButton(projector).boundingBox()];
   expect(foot!.y - incident!.y - incident!.height).toBeGreaterThan(SCORES_HEIGHT_PX);
 });

@@ -25,7 +25,7 @@ const LEVEL_THAT_SHOWS: { readonly [idea: string]: string } = {
 const isGoal = (step: Step): boolean => step.kind === 'run' && step.goal !== undefined;
 const isBetOrChoice = (step: Step): boolean => isPlayed(step) && !isGoal(step) && !step.skipsBet;
 
-describe.each(workshops)('the main path of $lesson.id', ({ main, lesson }) => {
+describe.each(workshops)('the main path of $lesson.id', ({ main, path, lesson }) => {
   const steps = main.map(({ step }) => step);
 
   it(`has at most ${MAX_STEPS} steps`, () => {
@@ -45,9 +45,10 @@ describe.each(workshops)('the main path of $lesson.id', ({ main, lesson }) => {
     expect(Math.abs(schedule.find((row) => row.isBeforeBreak)!.toMinute / end - 1 / 2)).toBeLessThan(1 / 6);
   });
 
-  it('ends with the last page, and then its world’s playground', () => {
-    expect(steps.slice(-2).map((step) => step.id)).toEqual(['recap', 'sandbox']);
-    expect(steps.at(-1)!.preset).toBe(getForWorld(PLAYGROUNDS, lesson.world).preset);
+  it('ends with the recap and the shift, which offers its world’s playground', () => {
+    expect(steps.slice(-2).map((step) => step.id)).toEqual(['recap', 'shift']);
+    const { preset } = getForWorld(PLAYGROUNDS, lesson.world);
+    expect(path.all.get('sandbox')).toMatchObject({ step: { preset }, detour: { from: 'shift' } });
   });
 
   it('recommends no idea in its recap that only an optional step shows', () => {

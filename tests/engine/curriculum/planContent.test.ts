@@ -43,7 +43,7 @@ describe.each(workshops)('the plans of $lesson.id', ({ content, path, main, plac
       expect.soft(whereToLook).toMatch(/^Look for /);
     }
     for (const ids of [content.shortPlans![45], content.shortPlans![20]]) {
-      const { say, checks } = getPlannedSteps(content, ids).at(-1) as ReadStep;
+      const { say, checks } = getPlannedSteps(content, ids).find(({ id }) => id === 'recap') as ReadStep;
       expect(formatChecklist(checks!)).toBe(say);
     }
   });
@@ -57,7 +57,7 @@ describe.each(workshops)('the plans of $lesson.id', ({ content, path, main, plac
     const ids = content.shortPlans![length];
     const planned = getPlannedSteps(content, ids);
     expect(planned.map(({ id }) => id)).toEqual(ids);
-    expect(ids.at(-1)).toBe('recap');
+    expect(ids.slice(ids.indexOf('recap'))).toEqual(length === 45 ? ['recap', 'shift'] : ['recap']);
     const minutes = sumBy(planned, (step) => step.minutes);
     expect(minutes).toBeLessThanOrEqual(length);
     expect(minutes).toBeGreaterThanOrEqual(length * MIN_SHARE);
@@ -106,7 +106,7 @@ describe.each(workshops)('the plans of $lesson.id', ({ content, path, main, plac
     expect(getTaughtFixes(resolvePlan(content, { steps: ['recap'] }).content)).toEqual([]);
   });
 
-  it('keep the whole checklist if only the playground is left out', () => {
+  it('keep the whole checklist if only the shift is left out', () => {
     const ids = main.slice(0, -1).map(({ step }) => step.id);
     expect(getChecklist(content, ids)).toBe(recap.say);
   });

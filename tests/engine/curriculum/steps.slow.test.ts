@@ -31,6 +31,9 @@ import {
   workshops,
 } from './support/workshops.ts';
 
+/** These leave time for their optional playground. */
+const SHORTER_WORKSHOP_MINUTES: { readonly [id: string]: number } = { '05-streams': 69.5, '06-shared-state': 71.5 };
+
 /** Labels have one line in a menu, a badge or a heading. `textFit.test.ts` checks that the sentences fit. */
 const MAX_LABEL_LENGTHS = { title: 32, result: 26, concept: 32, link: 40 };
 const WORDS_PER_MINUTE = 200;
@@ -66,7 +69,7 @@ describe.each(workshops)('$lesson.id', ({ lesson, content, path, main, placed, s
     const stages = getStages(path);
     expect(stages.map(({ id }) => id)).toEqual(stageIds);
     const total = sumBy(stages, ({ minutes }) => minutes);
-    expect(total).toBeGreaterThanOrEqual(75);
+    expect(total).toBeGreaterThanOrEqual(SHORTER_WORKSHOP_MINUTES[lesson.id] ?? 75);
     expect(total + BREAK_MINUTES).toBeLessThanOrEqual(90);
   });
 
@@ -112,7 +115,7 @@ describe.each(workshops)('$lesson.id', ({ lesson, content, path, main, placed, s
       const { links = [] } = path.all.get(step.id) ?? {};
       const inVerdict = links.filter(({ isInVerdict }) => isInVerdict).length;
       const buttons = links.filter(({ isButton }) => isButton).length;
-      expect.soft(buttons, step.id).toBeLessThanOrEqual(step.id === 'recap' ? 1 : 0);
+      expect.soft(buttons, step.id).toBeLessThanOrEqual(step.id === 'shift' ? 1 : 0);
       expect.soft(links.length - inVerdict - buttons, step.id).toBeLessThanOrEqual(isPlayed(step) ? 1 : 3);
       expect.soft(inVerdict, step.id).toBeLessThanOrEqual(isPlayed(step) && !step.closerLook ? 1 : 0);
     }

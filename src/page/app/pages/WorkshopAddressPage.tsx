@@ -2,8 +2,14 @@ import { useEffect } from 'react';
 import { PLAN_LENGTHS } from '#engine/curriculum/plan.ts';
 import { describeValue, formatAlternatives } from '#engine/simulation/scenarios/validation.ts';
 import { workshops } from '#worlds/registry/workshops/workshops.prepared.ts';
+import { findFormerPlan } from '../../state/migrations/formerPlans.ts';
 import { to } from '../../state/route.ts';
-import { parseWorkshopAddress, type WrongPart } from '../../state/workshopAddress.ts';
+import {
+  findStandardLength,
+  type PlannedLesson,
+  parseWorkshopAddress,
+  type WrongPart,
+} from '../../state/workshopAddress.ts';
 import { findPlaceInPlan } from '../../state/workshopProgress.ts';
 import { ErrorMessage, LinkButton, UpdateGate } from '../../ui/index.ts';
 
@@ -17,10 +23,15 @@ const RULES: { readonly [kind in WrongPart['kind']]: string } = {
 
 type WorkshopAddressPageProps = { readonly path: string; readonly query: URLSearchParams };
 
+function findPlace({ id, plan }: PlannedLesson, query: URLSearchParams) {
+  const former = findFormerPlan(id, findStandardLength({ id, plan }));
+  return findPlaceInPlan(id, plan, query) ?? (former && findPlaceInPlan(id, former, query));
+}
+
 /** Opens the plan at a typed address, such as `/workshop/3/45`, where the learner left it, or says which part of it is wrong. */
 export function WorkshopAddressPage({ path, query }: WorkshopAddressPageProps) {
   const address = parseWorkshopAddress(path.slice('/workshop/'.length));
-  const place = 'plan' in address ? findPlaceInPlan(address.id, address.plan, query) : undefined;
+  const place = 'plan' in address ? findPlace(address, query) : undefined;
   const href = 'plan' in address ? to.lesson(address.id, place?.stage, place?.step, address.plan) : undefined;
   const search = String(query);
   useEffect(() => {

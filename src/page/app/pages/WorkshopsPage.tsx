@@ -1,3 +1,4 @@
+import { PLAN_LENGTHS } from '#engine/curriculum/plan.ts';
 import { TOUR_OF_WORLD } from '#worlds/registry/tours.ts';
 import { type Workshop, workshops } from '#worlds/registry/workshops/workshops.prepared.ts';
 import { to } from '../../state/route.ts';
@@ -13,8 +14,6 @@ import { YourLessons } from './YourLessons.tsx';
 import { YourStories } from './YourStories.tsx';
 import { YourWork } from './YourWork.tsx';
 
-const ROOM_MINUTES = Math.max(...workshops.map(({ minutes }) => minutes));
-
 /** The workshops, and the work saved in this browser. `section=` scrolls to one of its parts. */
 export function WorkshopsPage({ query }: { readonly query: URLSearchParams }) {
   const places = useWorkshopPlaces(workshops);
@@ -24,7 +23,7 @@ export function WorkshopsPage({ query }: { readonly query: URLSearchParams }) {
       <header>
         <h1 className={page.title}>Workshops</h1>
         <p className={page.lead}>
-          {`Break a system, then write the code that fixes it. In Workshops 1 to 4, you build a whole program. On your own, we estimate 55 to 70 minutes for each of those, and 30 to 40 for the others. With a group, allow ${ROOM_MINUTES}. This browser remembers where you left off. If you only have a few minutes, take the tour.`}
+          {`Break a system, then write the code that fixes it. In Workshops 1 to 4, you build a whole program. On your own, we estimate 55 to 70 minutes for each of those, and 30 to 40 for the others. With a group, allow ${PLAN_LENGTHS[0]}. This browser remembers where you left off. If you only have a few minutes, take the tour.`}
         </p>
         <MoreLink href={to.trainers}>For trainers: lead a workshop</MoreLink>
       </header>

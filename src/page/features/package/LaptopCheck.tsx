@@ -1,10 +1,9 @@
 import { formatPackageCommand } from '#common/package/packageCommand.ts';
-import { workshops } from '#worlds/registry/workshops/workshops.prepared.ts';
+import { csharpChecks } from '#worlds/registry/workshops/csharpChecks.prepared.ts';
 import styles from './LaptopCheck.module.css';
 
 /** Compiles and runs the workshop's C# starter, which takes Node, the package and the .NET SDK. */
-export const getLaptopCheck = (lessonId: string): string =>
-  formatPackageCommand(workshops.find(({ lesson }) => lesson === lessonId)!.csharpCheck);
+export const getLaptopCheck = (lessonId: string): string => formatPackageCommand(csharpChecks[lessonId]!);
 
 /** For the screen, while people join a workshop in C#. */
 export function LaptopCheck({ lessonId }: { readonly lessonId: string }) {

@@ -55,7 +55,7 @@ export function useNavigation(
   const isProjected = useIsProjected();
   const linkView = link.view;
   const { theme } = linkView;
-  /** The set-ups that the user has left at a workshop's last step, by preset. */
+  /** The set-ups that the user has left at a workshop's playground step, by preset. */
   const leftSetups = useRef(new Map<string | undefined, RunToOpen>());
 
   return useMemo(() => {
@@ -143,7 +143,7 @@ export function useNavigation(
       if (isDetour) markLessonDetour();
     }
 
-    /** Opens another of the world's set-ups. A workshop stays at its last step. */
+    /** Opens another of the world's set-ups. A workshop stays at its playground step. */
     function openSetup(preset: string): void {
       if (lesson === undefined) return openPlaygroundTab(preset, theme);
       const { opened, viewMicros, isPlayground, playing } = session.getState();

@@ -3,6 +3,7 @@ import { usePanelControls } from '../lessons/panelStore.ts';
 import { useIsPlaying, useSessionStore } from '../session/useSession.ts';
 import { togglePlayback } from '../timeline/togglePlayback.ts';
 import { FacilitatorMenu } from './FacilitatorMenu.tsx';
+import { PictureOnlyButton } from './PictureOnlyButton.tsx';
 
 const BACK_TO_STEP = { label: 'Back to the step', onPress: () => history.go(-getDetourDepth()) };
 
@@ -20,5 +21,10 @@ export function PlaygroundProjector() {
     back: isDetour ? BACK_TO_STEP : undefined,
   });
   const { label, onPress } = BACK_TO_STEP;
-  return isDetour && <FacilitatorMenu firstItems={[{ id: 'lesson', label, onSelect: onPress }]} />;
+  return (
+    <>
+      {isDetour && <FacilitatorMenu firstItems={[{ id: 'lesson', label, onSelect: onPress }]} />}
+      <PictureOnlyButton />
+    </>
+  );
 }

@@ -1,11 +1,11 @@
-import { type KeyboardEvent, type RefObject, useEffect, useId, useRef, useState } from 'react';
+import { type KeyboardEvent, useId, useRef, useState } from 'react';
 import { clamp } from '#common/utils/math.ts';
 import { useIsUnsaved } from '../../state/storage.ts';
-import { type HelpSection, isTyping, useHelpSection } from '../../ui/index.ts';
+import { type HelpSection, useHelpSection } from '../../ui/index.ts';
 import { useRoom } from '../lessons/roomStore.ts';
-import { areSingleKeysEnabled } from '../session/singleKeys.ts';
 import { MAX_HANDS } from './handRecord.ts';
 import styles from './Room.module.css';
+import { useRoomKey } from './useRoomKey.ts';
 
 const HELP: HelpSection = {
   title: 'On the screen',
@@ -28,7 +28,8 @@ export function HandFields({ answerCount }: { readonly answerCount: number }) {
   const [drafts, setDrafts] = useState<{ readonly [index: number]: string | undefined }>({});
   /** A refused text falls back to this, and not to its first digits. */
   const countAtFocus = useRef(0);
-  useFocusKey(group);
+  useHelpSection(HELP);
+  useRoomKey('KeyH', () => group.current?.querySelector('input')?.focus());
   const indexes = Array.from({ length: answerCount }, (_, index) => index);
   const isRefused = (index: number) => parseCount(drafts[index] ?? '') === undefined;
 
@@ -37,8 +38,8 @@ export function HandFields({ answerCount }: { readonly answerCount: number }) {
     const count = parseCount(text) ?? countAtFocus.current;
     byHand?.setCounts(indexes.map((other) => (other === index ? count : (counts[other] ?? 0))));
   }
-  function handleKey(event: KeyboardEvent, index: number): void {
-    const primary = document.querySelector<HTMLElement>('[data-primary]');
+  function handleKey(event: KeyboardEvent<HTMLElement>, index: number): void {
+    const primary = (group.current?.closest('dialog') ?? document).querySelector<HTMLElement>('[data-primary]');
     if (event.key === 'ArrowUp' || event.key === 'ArrowDown') {
       const change = event.key === 'ArrowUp' ? 1 : -1;
       enter(index, String(clamp((counts[index] ?? 0) + change, 0, MAX_HANDS)));
@@ -47,6 +48,7 @@ export function HandFields({ answerCount }: { readonly answerCount: number }) {
       if (!isRefused(index)) next?.focus();
     } else if (event.key === 'Escape') {
       setDrafts({});
+      event.currentTarget.blur();
       primary?.focus();
     } else return;
     event.preventDefault();
@@ -92,20 +94,4 @@ export function HandFields({ answerCount }: { readonly answerCount: number }) {
       )}
     </fieldset>
   );
-}
-
-/** H moves the focus to the first field. */
-function useFocusKey(group: RefObject<HTMLElement | null>): void {
-  useHelpSection(HELP);
-  useEffect(() => {
-    function focusFirstField(event: globalThis.KeyboardEvent): void {
-      const hasModifier = event.ctrlKey || event.metaKey || event.altKey || event.shiftKey;
-      if (event.code !== 'KeyH' || hasModifier || isTyping(event.target) || !areSingleKeysEnabled()) return;
-      if (event.defaultPrevented || document.querySelector('dialog[open], [role="menu"]') !== null) return;
-      event.preventDefault();
-      group.current?.querySelector('input')?.focus();
-    }
-    window.addEventListener('keydown', focusFirstField);
-    return () => window.removeEventListener('keydown', focusFirstField);
-  }, [group]);
 }

@@ -39,11 +39,11 @@ export function getShiftResults(deals: readonly Deal[], submissions: readonly Su
       .filter((tries) => isShiftSolved(deals, tries))
       .map((tries) => getScore(deals, tries))
       .sort((a, b) => b - a),
-    incidents: incidents.map(({ rightShare, ...incident }) => ({
+    incidents: incidents.map((incident) => ({
       ...incident,
-      isHardest: rightShare === lowestShare && lowestShare < 1 && lowestCount === 1,
+      isHardest: incident.rightShare === lowestShare && lowestShare < 1 && lowestCount === 1,
       // If all are tied, none stands out.
-      isTiedForHardest: rightShare === lowestShare && lowestCount > 1 && lowestCount < playedCount,
+      isTiedForHardest: incident.rightShare === lowestShare && lowestCount > 1 && lowestCount < playedCount,
     })),
   };
 }

@@ -36,9 +36,9 @@ export function useScreenKeys({ next, back, findOtherAction, isInDialog = false 
     const { target } = event;
     const isInOverlay = !isInDialog && target instanceof Element && target.closest(OVERLAYS) !== null;
     const isModified = event.ctrlKey || event.metaKey || event.altKey;
-    // A slider takes only the keys that move it.
-    const isOnSlider = target instanceof HTMLInputElement && target.type === 'range';
-    if (event.defaultPrevented || isModified || isInOverlay || (isTyping(target) && !isOnSlider)) return;
+    // A slider takes only the keys that move it, and a field of one line has no pages.
+    const isFreeKey = target instanceof HTMLInputElement && (target.type === 'range' || event.key.startsWith('Page'));
+    if (event.defaultPrevented || isModified || isInOverlay || (isTyping(target) && !isFreeKey)) return;
     const action = findAction(event);
     // A key that is held down would race through the screens, also on a button.
     if (action !== undefined || (event.repeat && event.key === 'Enter')) event.preventDefault();

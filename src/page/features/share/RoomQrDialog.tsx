@@ -40,17 +40,7 @@ function Link({ url, hidesAddress }: { readonly url: string; readonly hidesAddre
   const [isCopied, setCopied] = useState<boolean>();
   return (
     <>
-      {(!hidesAddress || isCopied === false) && (
-        <p className={cx(styles.address, url.length > MAX_TYPED_LENGTH && styles.long)} translate="no">
-          {/* Wrap after the site's slashes, so that the workshop's name stays on one line. */}
-          {url.match(/#.+|.+?\w\/|.+$/g)?.map((part, index) => (
-            <Fragment key={index}>
-              {part}
-              <wbr />
-            </Fragment>
-          ))}
-        </p>
-      )}
+      {(!hidesAddress || isCopied === false) && <RoomAddress url={url} />}
       <div className={styles.copy}>
         <Button icon={<LinkIcon />} onClick={() => void copyText(url).then(setCopied)}>
           Copy link
@@ -61,5 +51,20 @@ function Link({ url, hidesAddress }: { readonly url: string; readonly hidesAddre
         </StatusLine>
       </div>
     </>
+  );
+}
+
+/** An address for a room to type. */
+export function RoomAddress({ url }: { readonly url: string }) {
+  return (
+    <p className={cx(styles.address, url.length > MAX_TYPED_LENGTH && styles.long)} translate="no">
+      {/* Wrap after the site's slashes, so that the workshop's name stays on one line. */}
+      {url.match(/#.+|.+?\w\/|.+$/g)?.map((part, index) => (
+        <Fragment key={index}>
+          {part}
+          <wbr />
+        </Fragment>
+      ))}
+    </p>
   );
 }

@@ -1,5 +1,5 @@
-import { createShortPlaygroundStep, PLAYGROUND_AS_HOMEWORK } from '#engine/curriculum/playgroundStep.ts';
-import { withShift } from '#engine/curriculum/shiftStep.ts';
+import { createShortPlaygroundStep } from '#engine/curriculum/playgroundStep.ts';
+import { withFinale } from '#engine/curriculum/shiftStep.ts';
 import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
 import type { LeaderElectionPresetId } from '../library/index.ts';
 import { playgrounds } from '../picture/playground.ts';
@@ -17,12 +17,12 @@ const shift = { 'leader-1': 1, 'leader-5': 1, 'leader-2': 1 };
 const playground = createShortPlaygroundStep(playgrounds[0]!.preset);
 
 export const workshop: WorkshopContent<LeaderElectionPresetId> = {
-  stages: { context, observe, discuss, implement, test, reflect: [...withShift(reflect, shift), playground] },
+  stages: { context, observe, discuss, implement, test, reflect: withFinale(reflect, shift, playground) },
   verdicts,
   challenge,
   names: { beside: 'elsewhere', pairs: names },
   shortPlans: {
-    45: ['one-in-charge', 'cut-off', 'lease', 'build', 'pause', 'fencing', 'add-token', 'recap'],
+    45: ['one-in-charge', 'cut-off', 'lease', 'build', 'pause', 'add-token', 'recap', 'shift'],
     20: ['one-in-charge', 'cut-off', 'lease', 'kill', 'recap'],
   },
   csharp: {
@@ -36,7 +36,9 @@ export const workshop: WorkshopContent<LeaderElectionPresetId> = {
     'add-token': { minutes: 6, suppliedLevel: 'long-job' },
     'last-level': { minutes: [3, 5] },
     accept: { minutes: 10 },
-    sandbox: PLAYGROUND_AS_HOMEWORK,
+    lease: { minutes: 4, note: 'To leave time for C#, run only one wrong fix before the right one.' },
+    fencing: { minutes: 5, note: 'To leave time for C#, run only one wrong fix before the right one.' },
+    'break-it': { minutes: 1, note: 'To leave time for C#, try one fault, on the screen only.' },
   },
   contingencies: [
     {

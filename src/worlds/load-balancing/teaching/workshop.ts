@@ -1,5 +1,5 @@
-import { createShortPlaygroundStep, PLAYGROUND_AS_HOMEWORK } from '#engine/curriculum/playgroundStep.ts';
-import { withShift } from '#engine/curriculum/shiftStep.ts';
+import { createShortPlaygroundStep } from '#engine/curriculum/playgroundStep.ts';
+import { withFinale } from '#engine/curriculum/shiftStep.ts';
 import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
 import type { DistributionPresetId } from '../library/index.ts';
 import { playgrounds } from '../picture/playground.ts';
@@ -17,7 +17,7 @@ const shift = { 'balancer-1': 1, 'balancer-4': 1, 'balancer-2': 1 };
 const playground = createShortPlaygroundStep(playgrounds[0]!.preset);
 
 export const workshop: WorkshopContent<DistributionPresetId> = {
-  stages: { context, observe, discuss, implement, test, reflect: [...withShift(reflect, shift), playground] },
+  stages: { context, observe, discuss, implement, test, reflect: withFinale(reflect, shift, playground) },
   verdicts,
   challenge,
   names: { beside: 'C#', pairs: names },
@@ -27,12 +27,12 @@ export const workshop: WorkshopContent<DistributionPresetId> = {
       'round-robin',
       'slow-worker',
       'overload',
-      'your-settings',
       'your-balancer',
       'build',
       'retries',
       'retry-budget',
       'recap',
+      'shift',
     ],
     20: ['game', 'round-robin', 'slow-worker', 'overload', 'recap'],
   },
@@ -46,7 +46,9 @@ export const workshop: WorkshopContent<DistributionPresetId> = {
     'build-failures': { minutes: [10, 4] },
     'build-overload': { minutes: 8 },
     'last-level': { minutes: 6 },
-    sandbox: PLAYGROUND_AS_HOMEWORK,
+    'circuit-breaker': { minutes: 4.5, note: 'To leave time for C#, run only one wrong fix before the right one.' },
+    'retry-budget': { minutes: 3.5, note: 'To leave time for C#, run only one wrong fix before the right one.' },
+    'break-it': { minutes: 1, note: 'To leave time for C#, try one fault, on the screen only.' },
   },
   contingencies: [
     {

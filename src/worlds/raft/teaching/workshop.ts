@@ -1,5 +1,5 @@
-import { createShortPlaygroundStep, PLAYGROUND_AS_HOMEWORK } from '#engine/curriculum/playgroundStep.ts';
-import { withShift } from '#engine/curriculum/shiftStep.ts';
+import { createShortPlaygroundStep } from '#engine/curriculum/playgroundStep.ts';
+import { withFinale } from '#engine/curriculum/shiftStep.ts';
 import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
 import type { ReplicatedQueuePresetId } from '../library/index.ts';
 import { playgrounds } from '../picture/playground.ts';
@@ -18,23 +18,13 @@ const shift = { 'raft-1': 1, 'raft-4': 4, 'raft-2': 1 };
 const playground = createShortPlaygroundStep(playgrounds[0]!.preset);
 
 export const workshop: WorkshopContent<ReplicatedQueuePresetId> = {
-  stages: { context, observe, discuss, implement, test, reflect: [...withShift(reflect, shift), playground] },
+  stages: { context, observe, discuss, implement, test, reflect: withFinale(reflect, shift, playground) },
   verdicts,
   challenge,
   pictures,
   names: { beside: 'Raft paper', pairs: names },
   shortPlans: {
-    45: [
-      'five-servers',
-      'kill-the-leader',
-      'log',
-      'quorum',
-      'partition',
-      'starter',
-      'three-continents',
-      'build',
-      'recap',
-    ],
+    45: ['five-servers', 'kill-the-leader', 'log', 'quorum', 'partition', 'starter', 'build', 'recap', 'shift'],
     20: ['five-servers', 'kill-the-leader', 'log', 'quorum', 'partition', 'recap'],
   },
   csharp: {
@@ -44,7 +34,9 @@ export const workshop: WorkshopContent<ReplicatedQueuePresetId> = {
     build: { minutes: [7, 8, 6] },
     'last-level': { minutes: [4, 9] },
     'write-election': { minutes: 75, note: 'In C#, add 15 minutes to the hour below.' },
-    sandbox: PLAYGROUND_AS_HOMEWORK,
+    quorum: { minutes: 3.5, note: 'To leave time for C#, go on right after the solution.' },
+    'who-can-win': { minutes: 4, note: 'To leave time for C#, play it only on the screen.' },
+    'break-it': { minutes: 1, note: 'To leave time for C#, try one fault, on the screen only.' },
   },
   contingencies: [
     {

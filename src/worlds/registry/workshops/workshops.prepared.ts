@@ -1,9 +1,8 @@
-import { sumBy } from '#common/utils/math.ts';
 import { capitalize } from '#common/utils/text.ts';
 import type { Lesson, StageId } from '#engine/curriculum/lesson.ts';
 import { getLessonPath, isFinalStep } from '#engine/curriculum/lessonPath.ts';
 import { getStages } from '#engine/curriculum/stages.ts';
-import { getStepIds, type Step } from '#engine/curriculum/step.ts';
+import { getStepIds } from '#engine/curriculum/step.ts';
 import { getForWorld, type WorldId } from '../ids.ts';
 import { lessons } from '../lessons.ts';
 import { workshopContents } from './contents.ts';
@@ -20,8 +19,6 @@ export type Workshop = {
   readonly title: string;
   readonly subtitle: string;
   readonly about: string;
-  /** The time to book: the steps' minutes, rounded up to a quarter of an hour. */
-  readonly minutes: number;
   /** The preset whose picture stands for the workshop and its world. */
   readonly picture: string;
   readonly stages: readonly {
@@ -34,19 +31,10 @@ export type Workshop = {
   readonly finalStepIds: readonly string[];
   /** The ids that open the first step with the program's editor, or one of its optional steps. */
   readonly buildStepIds: readonly string[];
-  /** The command's arguments that create and run the C# starter of its main exercise. */
-  readonly csharpCheck: string;
 };
 
-const SLOT_MINUTES = 15;
 /** A workshop's first step with its program's editor. */
 const BUILD_STEP_ID = 'build';
-
-function getCSharpCheck(steps: readonly Step[]): string {
-  const program = steps.find((step) => step.kind === 'program')?.program;
-  if (program !== undefined) return `build ${program} ${capitalize(program)}.cs`;
-  return `exercise ${steps.find((step) => step.kind === 'code')!.exercise} rule.cs`;
-}
 
 function summarise({ id, world, number, title, about }: Lesson): Workshop {
   const content = getForWorld(workshopContents, world);
@@ -60,7 +48,6 @@ function summarise({ id, world, number, title, about }: Lesson): Workshop {
     title: topic,
     subtitle: capitalize(subtitle),
     about,
-    minutes: Math.ceil(sumBy(stages, ({ minutes }) => minutes) / SLOT_MINUTES) * SLOT_MINUTES,
     picture: stages.find((stage) => stage.id === 'observe')!.steps[0]!.step.preset,
     stages: stages.map((stage) => ({
       id: stage.id,
@@ -70,7 +57,6 @@ function summarise({ id, world, number, title, about }: Lesson): Workshop {
     buildStepIds: [...path.all.values()].flatMap(({ step, index }) =>
       path.main[index]!.step.id === BUILD_STEP_ID ? getStepIds(step) : [],
     ),
-    csharpCheck: getCSharpCheck(path.main.map(({ step }) => step)),
     finalStepIds: [...path.all.values()].flatMap((placed) =>
       isFinalStep(path, placed) ? getStepIds(placed.step) : [],
     ),

@@ -1,5 +1,5 @@
 import { createPlaygroundStep } from '#engine/curriculum/playgroundStep.ts';
-import { withShift } from '#engine/curriculum/shiftStep.ts';
+import { withFinale } from '#engine/curriculum/shiftStep.ts';
 import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
 import type { SharedStatePresetId } from '../library/index.ts';
 import { playgrounds } from '../picture/playground.ts';
@@ -16,7 +16,7 @@ const shift = { 'database-1': 1, 'database-4': 1, 'database-2': 1 };
 const playground = createPlaygroundStep(playgrounds[0]!.preset);
 
 export const workshop: WorkshopContent<SharedStatePresetId> = {
-  stages: { context, observe, discuss, implement, test, reflect: [...withShift(reflect, shift), playground] },
+  stages: { context, observe, discuss, implement, test, reflect: withFinale(reflect, shift, playground) },
   verdicts,
   challenge,
   shortPlans: {
@@ -28,9 +28,8 @@ export const workshop: WorkshopContent<SharedStatePresetId> = {
       'save',
       'dual-write',
       'outbox',
-      'relay-crashes',
-      'inbox',
       'recap',
+      'shift',
     ],
     20: ['lose-a-like', 'version-check', 'dual-write', 'outbox', 'recap'],
   },

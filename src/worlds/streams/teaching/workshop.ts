@@ -1,5 +1,5 @@
 import { createPlaygroundStep } from '#engine/curriculum/playgroundStep.ts';
-import { withShift } from '#engine/curriculum/shiftStep.ts';
+import { withFinale } from '#engine/curriculum/shiftStep.ts';
 import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
 import type { StreamsPresetId } from '../library/index.ts';
 import { playgrounds } from '../picture/playground.ts';
@@ -17,7 +17,7 @@ const shift = { 'stream-1': 1, 'stream-5': 1, 'stream-2': 1 };
 const playground = createPlaygroundStep(playgrounds[0]!.preset);
 
 export const workshop: WorkshopContent<StreamsPresetId> = {
-  stages: { context, observe, discuss, implement, test, reflect: [...withShift(reflect, shift), playground] },
+  stages: { context, observe, discuss, implement, test, reflect: withFinale(reflect, shift, playground) },
   verdicts,
   challenge,
   names: { beside: 'Elsewhere', pairs: names },
@@ -25,14 +25,13 @@ export const workshop: WorkshopContent<StreamsPresetId> = {
     45: [
       'log',
       'three-words',
-      'crash',
       'commit-first',
       'idempotent-consumer',
       'which-offset',
-      'zombie',
       'rebalance-loop',
       'smaller-batches',
       'recap',
+      'shift',
     ],
     20: ['log', 'crash', 'commit-first', 'idempotent-consumer', 'recap'],
   },

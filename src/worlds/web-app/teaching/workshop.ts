@@ -1,5 +1,5 @@
 import { createPlaygroundStep } from '#engine/curriculum/playgroundStep.ts';
-import { withShift } from '#engine/curriculum/shiftStep.ts';
+import { withFinale } from '#engine/curriculum/shiftStep.ts';
 import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
 import type { WebAppPresetId } from '../library/index.ts';
 import { challenge } from './challenge.ts';
@@ -15,11 +15,11 @@ const shift = { 'web-3': 1, 'web-4': 1, 'web-1': 3 };
 const playground = createPlaygroundStep('sandbox-web-app');
 
 export const workshop: WorkshopContent<WebAppPresetId> = {
-  stages: { context, observe, discuss, implement, test, reflect: [...withShift(reflect, shift), playground] },
+  stages: { context, observe, discuss, implement, test, reflect: withFinale(reflect, shift, playground) },
   verdicts,
   challenge,
   shortPlans: {
-    45: ['hung-payments', 'bulkhead', 'stall', 'deadlines', 'your-dependencies', 'should-start', 'recap'],
+    45: ['hung-payments', 'bulkhead', 'stall', 'deadlines', 'should-start', 'recap', 'shift'],
     20: ['hung-payments', 'bulkhead', 'stall', 'deadlines', 'recap'],
   },
   csharp: { 'should-start': { minutes: 19 } },

@@ -1,5 +1,5 @@
 import { createShortPlaygroundStep } from '#engine/curriculum/playgroundStep.ts';
-import { withShift } from '#engine/curriculum/shiftStep.ts';
+import { withFinale } from '#engine/curriculum/shiftStep.ts';
 import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
 import type { WorkQueuePresetId } from '../library/index.ts';
 import { playgrounds } from '../picture/playground.ts';
@@ -16,11 +16,11 @@ const shift = { 'queue-1': 1, 'queue-4': 1, 'queue-2': 1 };
 const playground = createShortPlaygroundStep(playgrounds[0]!.preset);
 
 export const workshop: WorkshopContent<WorkQueuePresetId> = {
-  stages: { context, observe, discuss, implement, test, reflect: [...withShift(reflect, shift), playground] },
+  stages: { context, observe, discuss, implement, test, reflect: withFinale(reflect, shift, playground) },
   verdicts,
   challenge,
   shortPlans: {
-    45: ['naive', 'worker-dies', 'retry-at-once', 'exponential', 'starter', 'poison', 'your-worker', 'build', 'recap'],
+    45: ['naive', 'worker-dies', 'starter', 'poison', 'build', 'visibility-too-short', 'recap', 'shift'],
     20: ['naive', 'worker-dies', 'visibility-too-short', 'idempotent', 'recap'],
   },
   csharp: {

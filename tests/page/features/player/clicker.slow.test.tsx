@@ -82,8 +82,9 @@ test('Page Down doesn’t skip a verdict that has just appeared', async () => {
   await expectPrimary('Run it');
 });
 
-test('Page Down does nothing on the last step', async () => {
+test('Page Down does nothing on the closing screen', async () => {
   await openOnProjector(getLessonPath(workshop).main.at(-1)!.step.id);
+  await press('Skip to the end');
   await expectPrimary('Next: Workshop 5');
   const pressed = spyOnPrimary();
   await pageDown('Next: Workshop 5');

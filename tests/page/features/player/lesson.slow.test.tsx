@@ -175,7 +175,7 @@ describe('the primary button', () => {
   it.each([
     ['partition', false],
     ['recap', true],
-    ['sandbox', true],
+    ['shift', true],
   ])('at the step %s, counts the workshop as finished: %s', async (step, isFinished) => {
     const { main } = getLessonPath(consensus);
     open(`lesson=04-consensus&step=${main.find(({ next }) => next === step)!.step.id}`);

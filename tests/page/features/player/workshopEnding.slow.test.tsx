@@ -6,7 +6,7 @@ import { extractWorkFile } from '#page/features/work/workPage.ts';
 import { loadCatalogue } from '#page/state/catalogues.ts';
 import { lessons } from '#worlds/registry/lessons.ts';
 import { workerProgram } from '#worlds/work-queue/teaching/program/program.ts';
-import { emulatePhone, getPanel, getPrimary, open, panel, setUpPlayer } from './player.tsx';
+import { emulatePhone, getPanel, getPrimary, open, panel, press, setUpPlayer } from './player.tsx';
 
 beforeAll(() =>
   Promise.all([
@@ -60,6 +60,27 @@ test('the playground after the recap has no button that saves', async () => {
   open(`${WORKSHOP}&step=sandbox`);
   await screen.findByRole('button', { name: 'Next: Workshop 2' });
   expect(screen.queryByRole('button', { name: /save|download/i })).toBeNull();
+});
+
+test('the projector’s closing screen has the address of the take-home, and the playground leads back to it', async () => {
+  document.documentElement.dataset.theme = 'projector';
+  open(`${WORKSHOP}&step=shift&lang=csharp`);
+  const findCode = () => screen.findByRole('img', { name: /#\/workshop\/1\/90\/csharp\?step=recap$/ });
+  await press('Skip to the end');
+  await findCode();
+  await press('Try the playground');
+  await press('Previous step');
+  await findCode();
+});
+
+test('a shift without a recap has the button that saves', async () => {
+  open(`${WORKSHOP}&steps=naive,shift&step=shift`);
+  expect(await save(SAVE, SAVE, 'Java on AWS')).toContain('Java on AWS');
+});
+
+test('a link opens a step that its plan has left out', async () => {
+  open(`${WORKSHOP}&steps=naive,recap&step=your-worker`);
+  expect(await screen.findByRole('button', { name: /^Steps/ })).toHaveTextContent('2 of 4');
 });
 
 test.each(OFFERING_STEPS)('at %s, the projector tells the room to save its take-home', async (query) => {

@@ -9,9 +9,9 @@ import { workshop } from '#worlds/leader-election/teaching/workshop.ts';
 
 const getStep = (plan: Plan, id: string) => getLessonPath(resolvePlan(workshop, plan).content).all.get(id)!.step;
 
-test('45 minutes end with six minutes for the level Frozen', () => {
+test('45 minutes have six minutes for the level Frozen', () => {
   const steps = getPlanSteps(workshop, 45);
-  expect(steps).toEqual(['one-in-charge', 'cut-off', 'lease', 'build', 'pause', 'fencing', 'add-token', 'recap']);
+  expect(steps).toEqual(['one-in-charge', 'cut-off', 'lease', 'build', 'pause', 'add-token', 'recap', 'shift']);
   expect(getStep({ steps }, 'add-token')).toMatchObject({ minutes: 6, levels: ['frozen'], isEarly: true });
 });
 

@@ -2,7 +2,7 @@ import { type ReactNode, useEffect, useEffectEvent, useLayoutEffect, useMemo, us
 import type { Lesson } from '#engine/curriculum/lesson.ts';
 import { getLessonPath, type PlacedStep } from '#engine/curriculum/lessonPath.ts';
 import { getReplacedRuns, isPlayed, type Phase } from '#engine/curriculum/step.ts';
-import { isRecap, offersTakeHome } from '#engine/curriculum/takeHome.ts';
+import { hasOwnTakeHome, offersTakeHome } from '#engine/curriculum/takeHome.ts';
 import { getStepPicture, type WorkshopContent } from '#engine/curriculum/workshop.ts';
 import { isSameScenario } from '#engine/simulation/scenarios/scenario.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
@@ -112,8 +112,7 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
   const onPhase = (phase: Phase) => setShownPlace({ lesson: lesson.id, stage, step: step.id, phase, plan });
   const host = useMemo<LessonHost>(() => ({ onOpen: openScenario }), [openScenario]);
 
-  // The recap has its own offer, and its own reminder.
-  const endsWithTakeHome = offersTakeHome(path.main, step) && !isRecap(step);
+  const endsWithTakeHome = offersTakeHome(path.main, step) && !hasOwnTakeHome(step);
   // A program's levels fill a phone's top bar, but its page scrolls.
   const isOfferBelow = endsWithTakeHome && step.kind === 'program' && isPhone && !isProjected;
   function getEnding(): ReactNode {
@@ -129,7 +128,8 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
     if (interlude === 'program') return <ProgramInterlude step={step} />;
     if (interlude) return <InterludeRun interlude={interlude} onLeave={moves.restart.onPress} onPhase={onPhase} />;
     if (step.kind === 'program') return <ProgramStepHost key={step.id} {...shared} step={step} path={path} />;
-    if (step.kind === 'read' && step.deals) return <ShiftStep {...shared} step={step} deals={step.deals} />;
+    if (step.kind === 'read' && step.deals)
+      return <ShiftStep {...shared} step={step} deals={step.deals} lesson={lesson} content={content} />;
     if (!isPlayed(step))
       return (
         <StillStep

@@ -7,7 +7,7 @@ import { useNavigationContext } from '../navigationContext.ts';
 import { SetupPicker } from '../panel/SetupPicker.tsx';
 import styles from './ProjectorDares.module.css';
 
-/** A workshop's last step on a projector: one set-up's dares, and in a room how many phones have solved each. */
+/** A workshop's playground step on a projector: one set-up's dares, and in a room how many phones have solved each. */
 export function ProjectorDares() {
   const { preset, dares } = usePlayground();
   const presenter = usePresenter();

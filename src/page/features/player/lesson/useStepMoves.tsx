@@ -1,3 +1,4 @@
+import { PLAYGROUND_STEP_ID } from '#engine/curriculum/lesson.ts';
 import { FIX_LABEL, getLessonPath, type PlacedStep } from '#engine/curriculum/lessonPath.ts';
 import { isChoiceAfter } from '#engine/curriculum/step.ts';
 import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
@@ -88,8 +89,9 @@ export function useStepMoves(
   const isFixNext = next !== undefined && next === fix && !isChoiceNext;
 
   function getNext(): PanelAction {
+    const leadsBack = leaveDetour !== undefined && step.id !== PLAYGROUND_STEP_ID;
     if (next === undefined)
-      return leaveDetour ? { label: BACK_TO_STEP, onPress: leaveDetour } : { ...finish, leavesLesson: true };
+      return leadsBack ? { label: BACK_TO_STEP, onPress: leaveDetour } : { ...finish, leavesLesson: true };
     const label = isChoiceNext ? 'Choose a fix' : isFixNext ? FIX_LABEL : 'Next';
     return { label, leadsOn: true, onPress: () => goTo(next) };
   }

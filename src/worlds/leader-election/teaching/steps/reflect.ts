@@ -104,7 +104,7 @@ This leader releases its lease and shuts down at {script.stop.atMs}. Its success
     title: 'Check these on Monday',
     preset: 'paused-zombie-fenced',
     atMs: 13_850,
-    minutes: 3,
+    minutes: 2,
     sections: ['this-week'],
     hidesRun: true,
     part: 'takeaways',
@@ -117,8 +117,7 @@ This leader releases its lease and shuts down at {script.stop.atMs}. Its success
       { ...getFix('longer-lease', { say: 'Lengthen the lease, but not the deadline.' }), of: ['slow-clock'] },
     ],
     say: formatChecklist(checklist),
-    notes:
-      'Ask one pair what their program still gets wrong. Everyone names the check that they will do first. Then press “Keep this workshop”.',
+    notes: 'Ask one pair what their program still gets wrong. Everyone names the check that they will do first.',
     mentions: [...checklist, { of: ['build'], text: 'Ask one pair what their program still gets wrong.' }],
     more: [
       {

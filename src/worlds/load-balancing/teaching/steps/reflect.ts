@@ -140,10 +140,9 @@ export const reflect: readonly Step<DistributionPresetId>[] = [
       { ...getFix('health-checks'), of: ['circuit-breaker', 'break-it'] },
     ],
     say: formatChecklist(checklist),
-    minutes: 3,
+    minutes: 2,
     sections: ['this-week'],
-    notes:
-      'Ask one pair what their program still gets wrong. Everyone names the check that they will do first. Then press “Keep this workshop”.',
+    notes: 'Ask one pair what their program still gets wrong. Everyone names the check that they will do first.',
     mentions: [...checklist, { of: ['build'], text: 'Ask one pair what their program still gets wrong.' }],
     more: [
       { label: 'Errors at every deploy', steps: [deploy] },

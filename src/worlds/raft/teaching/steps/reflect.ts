@@ -103,7 +103,7 @@ export const reflect: readonly Step<ReplicatedQueuePresetId>[] = [
     title: 'Check these on Monday',
     preset: 'kill-the-leader',
     atMs: 600,
-    minutes: 3,
+    minutes: 2.5,
     hidesRun: true,
     part: 'takeaways',
     checks: checklist,
@@ -129,7 +129,7 @@ export const reflect: readonly Step<ReplicatedQueuePresetId>[] = [
     },
     say: formatChecklist(checklist),
     notes:
-      'Ask one pair what their program still gets wrong. Everyone names the check that they will do first. Then press “Keep this workshop”. With five minutes to spare, press *Tools* and open “Which of your state needs consensus?”.',
+      'Ask one pair what their program still gets wrong. Everyone names the check that they will do first. With five minutes to spare, press *Tools* and open “Which of your state needs consensus?”.',
     mentions: [...checklist, { of: ['build'], text: 'Ask one pair what their program still gets wrong.' }],
     more: [
       { label: 'Which of your state needs consensus?', steps: [yourState] },

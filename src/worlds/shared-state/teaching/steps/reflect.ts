@@ -75,7 +75,7 @@ export const reflect: readonly Step<SharedStatePresetId>[] = [
     say: formatChecklist(checklist),
     minutes: 2,
     notes:
-      'Everyone names the check that they will do first. Then press “Keep this workshop”. With five minutes to spare, press *Tools* and open “Your own service”.',
+      'Everyone names the check that they will do first. With five minutes to spare, press *Tools* and open “Your own service”.',
     mentions: checklist,
     more: [{ label: 'Your own service', steps: [yourCode] }],
   },

@@ -64,10 +64,8 @@ export const context: readonly Step<StreamsPresetId>[] = [
             minutes: 1,
             sections: ['which-kafka'],
             notes:
-              'If someone asks about Kafka’s newer protocol (KIP-848): it changes how partitions move between consumers. Offsets, commits and the max poll interval stay as they are here. An optional step about it follows “A rolling deploy”, on the last page.',
-            mentions: [
-              { of: ['recap'], text: 'An optional step about it follows “A rolling deploy”, on the last page.' },
-            ],
+              'If someone asks about Kafka’s newer protocol (KIP-848): it changes how partitions move between consumers. Offsets, commits and the max poll interval stay as they are here. An optional step about it follows “A rolling deploy”, at the recap.',
+            mentions: [{ of: ['recap'], text: 'An optional step about it follows “A rolling deploy”, at the recap.' }],
           },
           {
             kind: 'read',

@@ -197,7 +197,7 @@ export const reflect: readonly Step<StreamsPresetId>[] = [
     say: formatChecklist(checklist),
     minutes: 2.5,
     notes:
-      'Everyone names the check that they will do first. Then press “Keep this workshop”. With five minutes to spare, press *Tools* and open “A rolling deploy”.',
+      'Everyone names the check that they will do first. With five minutes to spare, press *Tools* and open “A rolling deploy”.',
     mentions: checklist,
     more: [rollingDeploy, retention, furtherReading],
   },

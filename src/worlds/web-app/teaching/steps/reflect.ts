@@ -54,8 +54,7 @@ export const reflect: readonly Step<WebAppPresetId>[] = [
     checks: checklist,
     say: formatChecklist(checklist),
     minutes: 3,
-    notes:
-      'No single fix cures every outage, and each has a cost. Everyone names the check that they will do first. Then press “Keep this workshop”.',
+    notes: 'No single fix cures every outage, and each has a cost. Everyone names the check that they will do first.',
     mentions: checklist,
     more: [{ label: 'What is still open, and what to read', steps: [otherWorkshops] }],
   },

@@ -249,7 +249,7 @@ export const reflect: readonly Step<WorkQueuePresetId>[] = [
     title: 'Check these on Monday',
     preset: 'idempotent',
     atMs: 15_000,
-    minutes: 3,
+    minutes: 2,
     hidesRun: true,
     part: 'takeaways',
     checks: checklist,
@@ -263,7 +263,7 @@ export const reflect: readonly Step<WorkQueuePresetId>[] = [
     ],
     say: formatChecklist(checklist),
     notes:
-      'Ask one pair what their program still gets wrong. Everyone names the check that they will do first. Then press “Keep this workshop”. With ten minutes to spare, press *Tools* and open “All fixes compared, and your own queue”.',
+      'Ask one pair what their program still gets wrong. Everyone names the check that they will do first. With ten minutes to spare, press *Tools* and open “All fixes compared, and your own queue”.',
     mentions: [...checklist, { of: ['build'], text: 'Ask one pair what their program still gets wrong.' }],
     more: [
       { label: 'All fixes compared, and your own queue', steps: [strategies, thisWeek] },

@@ -52,6 +52,8 @@ export type Incident<W extends WorldTypes = WorldTypes, RemedyId extends string 
   readonly alert: {
     /** Only the symptom: "Clients are timing out". */
     readonly text: string;
+    /** What the banner says once a fix has worked, if not “It has stopped”. */
+    readonly endText?: string;
     readonly outcomeId: string;
     /** It fires when the meter reaches this. For a meter with a gauge, that's the share that fails, in percent. */
     readonly threshold: number;
@@ -64,6 +66,8 @@ export type Incident<W extends WorldTypes = WorldTypes, RemedyId extends string 
   readonly trySeconds?: number;
   /** The meter whose failure the debrief explains, if the alert's only follows from it. */
   readonly explainedOutcomeId?: string;
+  /** It follows the story's *Why*, which explains only one cause. */
+  readonly secondCause?: string;
   /** The debrief ends with this. */
   readonly afterword?: string;
   /** A hard shift may deal it, because the system's behaviour and the cards show its cause without any label. */

@@ -1,5 +1,5 @@
 import { getFirstSentence, uncapitalize } from '#common/utils/text.ts';
-import type { OptionVerdict } from '#engine/curriculum/incident.ts';
+import type { OptionVerdict, Remedy } from '#engine/curriculum/incident.ts';
 import type { NamedFailure } from '#engine/narration/fix.ts';
 import type { Micros } from '#engine/simulation/kernel/types.ts';
 import type { Scenario } from '#engine/simulation/scenarios/types.ts';
@@ -11,7 +11,7 @@ import { findCause } from '../stories/causes.ts';
 import { drawChart, type Series } from '../stories/chart.ts';
 import { openReplays } from '../stories/draftStory.ts';
 import { findFailure } from '../stories/failure.ts';
-import { getFigureTitle } from '../stories/figurePhrases.ts';
+import { getFigureTitle, joinSentences } from '../stories/figurePhrases.ts';
 import { isLevel } from '../stories/harms.ts';
 import { getFixText } from '../stories/help.ts';
 import type { Chart } from '../stories/story.ts';
@@ -58,6 +58,9 @@ export type PlayedIncident = {
   /** The story's *Why*. */
   readonly why: string | undefined;
   readonly afterword: string | undefined;
+  readonly endText: string | undefined;
+  /** The usual name and the cost of the move that is in force. */
+  readonly firstFix: Pick<PlayedOption, 'term' | 'price'> | undefined;
   readonly failure: NamedFailure | undefined;
 };
 
@@ -77,10 +80,11 @@ export function playIncident({ incidentId, seed, firstMove }: Stage): PlayedInci
         : readSeries(of, meter).map((figure) => formatOutcome(meter, figure));
     return { title: getFigureTitle(meter), figures: format(own), others: format(run) };
   };
-  const toFigures = (series: readonly number[], meter = outcome) => ({
-    series,
-    amount: isLevel(meter) ? Math.max(...series.slice(run.alertIndex)) : series.at(-1)!,
-  });
+  function toFigures(of: IncidentRun, meter = outcome) {
+    const series = readSeries(of, meter);
+    const amount = isLevel(meter) ? Math.max(...series.slice(run.alertIndex)) : series.at(-1)!;
+    return { series: meter.gauge ? readFailingSeries(of, meter) : series, amount };
+  }
 
   // The explanation is that of the incident itself.
   const untouched = firstMove === undefined ? run : runIncident(incident, seed, [{}]);
@@ -91,22 +95,24 @@ export function playIncident({ incidentId, seed, firstMove }: Stage): PlayedInci
 
   const changeLabel = firstMove ? 'your second' : 'your change';
 
+  function describeFix({ fixId }: Remedy) {
+    const text = fixId === undefined ? undefined : getFixText(source, fixId);
+    return { term: text?.term, price: text && uncapitalize(getFirstSentence(text.price).replaceAll('`', '')) };
+  }
+
   function toOption(played: Try): PlayedOption {
-    const { id, remedy, run: own, series, stopIndex, cost } = played;
+    const { id, remedy, run: own, stopIndex, cost } = played;
     const [verdict, sentence] = getStageOptions(incident, firstMove)[id]!;
     const isChange = own !== run;
     const isNeedless = verdict !== 'fixes' && unattended.stopIndex !== undefined;
-    const lines: Series[] = [
-      { kind: 'actual', label: isChange ? 'with your change' : 'this run', ...toFigures(series) },
-    ];
-    if (isChange) lines.push({ kind: 'withoutFix', label: 'without it', ...toFigures(unattended.series) });
+    const lines: Series[] = [{ kind: 'actual', label: isChange ? 'with your change' : 'this run', ...toFigures(own) }];
+    if (isChange) lines.push({ kind: 'withoutFix', label: 'without it', ...toFigures(run) });
     const marks = [
       { kind: 'fault', atMicros: run.faultMicros, label: 'the trouble began' },
       ...firstMoveMarks,
       { kind: 'fix', atMicros: alertMicros, label: isChange ? changeLabel : 'the alert' },
     ] as const;
-    const costFigures = cost && { outcome: cost.outcome, ...toFigures(readSeries(own, cost.outcome), cost.outcome) };
-    const text = remedy.fixId === undefined ? undefined : getFixText(source, remedy.fixId);
+    const costFigures = cost && { outcome: cost.outcome, ...toFigures(own, cost.outcome) };
     return {
       verdict,
       sentence,
@@ -116,8 +122,7 @@ export function playIncident({ incidentId, seed, firstMove }: Stage): PlayedInci
       alertStates: listAlertStates(incident, outcome, played, unattended),
       stop: stopIndex === undefined ? undefined : { isNeedless },
       chart: drawChart(source, outcome, lines, marks, costFigures),
-      term: text?.term,
-      price: text && uncapitalize(getFirstSentence(text.price).replaceAll('`', '')),
+      ...describeFix(remedy),
     };
   }
 
@@ -132,7 +137,9 @@ export function playIncident({ incidentId, seed, firstMove }: Stage): PlayedInci
     alertMicros,
     harm: count(outcome, run),
     options: Object.fromEntries(tries.map((each) => [each.id, toOption(each)])),
-    why: match?.explanation,
+    why: joinSentences(match?.explanation, incident.secondCause),
+    endText: incident.alert.endText,
+    firstFix: firstMove === undefined ? undefined : describeFix(deck.remedies[firstMove]!),
     afterword: incident.afterword,
     failure: match && describeFailure(match, run),
   };

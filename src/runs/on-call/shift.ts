@@ -57,8 +57,9 @@ export function dealShift(
   while (dealt.length < Math.min(length, candidates.length)) {
     const [next] = sort(
       candidates.filter((incident) => !dealt.includes(incident)),
-      // The last incident is dealt first.
+      // The last incident is dealt first. In a hard shift, it takes two moves.
       ({ world }) => dealt.length === 0 && world !== FINAL_WORLD,
+      ({ secondMoves }) => isHard === true && dealt.length === 0 && Object.keys(secondMoves).length === 0,
       ({ id }) => seen.includes(id),
       ({ id }) => !missed.includes(id),
       ({ setup }) => dealt.filter((other) => other.setup === setup).length,
@@ -77,12 +78,15 @@ export function dealShift(
 /** Where some tries have led: to the first alert, or with a `firstMove` in force to the second. */
 export function getStage(deal: Deal, tries: readonly string[]): Stage & { readonly triedIds: readonly string[] } {
   const index = tries.findIndex((id) => Object.hasOwn(getListing(deal).secondMoves, id));
-  return { ...deal, firstMove: tries[index], triedIds: tries.slice(index + 1) };
+  return { ...deal, firstMove: tries[index], triedIds: tries.slice(Math.max(0, index)) };
 }
 
 function getOptions({ firstMove, ...deal }: Stage): readonly ListedOption[] {
   const { options, secondMoves } = getListing(deal);
-  return firstMove === undefined ? options : secondMoves[firstMove]!;
+  // The first move keeps its place, so that the others keep their numbers.
+  return firstMove === undefined
+    ? options
+    : [...secondMoves[firstMove]!, ...options.filter(({ id }) => id === firstMove)];
 }
 
 /** In the same order for everyone with this deal, with "Change nothing" last. */

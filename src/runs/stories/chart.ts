@@ -42,16 +42,12 @@ export function drawStoryChart(replays: Replays, findings: ChartedFindings): Cha
   const { actions, replay: calm } = findings.cause;
   if (findings.kind === 'outage' && actions.length > 0)
     lines.push({ kind: 'withoutFault', label: 'without that', ...measure(calm!) });
-  const draw = (cost?: CostLine): Chart => ({
-    ...drawChart(replays, outcome, lines, marks, cost),
-    ...(outcome.gauge && { isShare: true, title: `Share of attempts that fail (right: ${getOutcomeName(outcome)})` }),
-  });
   const counterpart = findCounterpart(replays, findings);
-  if (counterpart === undefined) return draw();
+  if (counterpart === undefined) return drawChart(replays, outcome, lines, marks);
   const { replay, fixed, label, cost } = counterpart;
   lines.push({ kind: replay === fixed ? 'withFix' : 'withoutFix', label, ...measure(replay) });
-  const costLine = cost && !outcome.gauge && { ...replays.measure(cost.outcome, fixed), outcome: cost.outcome };
-  return draw(costLine || undefined);
+  const costLine = cost && { ...replays.measure(cost.outcome, fixed), outcome: cost.outcome };
+  return drawChart(replays, outcome, lines, marks, costLine);
 }
 
 /** A total with a gauge lags behind the picture, so its line is the share of attempts that fail. */
@@ -89,11 +85,13 @@ export function drawChart(
     ({ label, figure }) => `${capitalize(label)}: ${figure}${isLevel(outcome) ? ' at the peak' : ''}.`,
   );
   const description = [`${title}, up to ${formatMoment(times.at(-1)!)}.`, ...events, ...figures].join(' ');
-  return { title: isLevel(outcome) ? `${title} (peak on the right)` : title, times, lines, marks, description };
+  const chart = { title: isLevel(outcome) ? `${title} (peak on the right)` : title, times, lines, marks, description };
+  if (outcome.gauge === undefined) return chart;
+  return { ...chart, isShare: true, title: `Share of attempts that fail (right: ${getOutcomeName(outcome)})` };
 }
 
 const hasSameUnit = (a: Outcome, b: Outcome): boolean =>
-  a.unit === undefined && b.unit === undefined && !isLevel(a) && !isLevel(b);
+  [a, b].every((outcome) => outcome.unit === undefined && !isLevel(outcome) && !outcome.gauge);
 
 /** The blamed faults, the fix that helped, and the end of a fault, as far as there is room. */
 function listMarks(replays: Replays, findings: ChartedFindings): readonly ChartMark[] {

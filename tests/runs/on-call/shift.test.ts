@@ -88,6 +88,14 @@ describe('the web app’s incidents', () => {
     expect(isSolved(deal, solve(deal).slice(0, 1))).toBe(false);
   });
 
+  it.each(pairs)('$incidentId keeps its options’ numbers at the second alert', (deal) => {
+    const listOrder = (firstMove?: string) => listOptions({ ...deal, firstMove }).map(({ id }) => id);
+    expect(listOrder(solve(deal)[0])).toEqual(listOrder());
+  });
+
+  it('end a hard shift with one that takes two moves', () =>
+    fc.assert(fc.property(fc.nat(), (seed) => solve(dealShift(seed, { isHard: true }).at(-1)!).length === 2)));
+
   it('offers a failed option again at the second alert, but not the move that is in force', () => {
     const deal = { incidentId: 'web-1', seed: 3 };
     expect(getScore([deal], [['workers', 'bulkhead', 'workers', 'deadlines']])).toBe(20);

@@ -25,17 +25,20 @@ type Props = {
 /** The story's chart and its *Why*, with the fix's usual name, its cost, and any other option that works. */
 export function Debrief({ stage, played, optionId, nextLabel, onNext }: Props) {
   const { title, world } = getListing(stage);
-  const options = listOptions(stage);
-  const { scenario, alertMicros, why, afterword, failure } = played;
+  const { firstMove } = stage;
+  const options = listOptions(stage).filter(({ id }) => id !== firstMove);
+  const { scenario, alertMicros, why, afterword, failure, firstFix } = played;
   const { chart, price, sentence } = played.options[optionId]!;
-  const name = (id: string, phrase: string) =>
-    `${phrase}${played.options[id]!.term ? ` (“${played.options[id]!.term}”)` : ''}`;
+  function name(id: string): string {
+    const { term } = played.options[id] ?? firstFix!;
+    return `${getPhrase(stage, id)}${term ? ` (“${term}”)` : ''}`;
+  }
   const others = options
     .filter(({ id, verdict }) => verdict === 'fixes' && id !== optionId)
-    .map(({ id, phrase }) => uncapitalize(name(id, phrase)));
+    .map(({ id }) => uncapitalize(name(id)));
   const help = [
-    stage.firstMove && `This took two changes, in either order. ${getPhrase(stage, stage.firstMove)}.`,
-    `${name(optionId, getPhrase(stage, optionId))}.`,
+    firstMove && `This took two changes, in either order. ${name(firstMove)}. The cost: ${firstFix!.price}`,
+    `${name(optionId)}.`,
     price ? `The cost: ${price}` : sentence,
     others.length > 0 && `You could also ${formatList(others, 'or')}.`,
     afterword,

@@ -170,14 +170,10 @@ export function Alert({ deal, played, tries, vote, onChoose }: AlertProps) {
                 aria-keyshortcuts={String(position + 1)}
                 onClick={() => onChoose(id)}
               >
-                {triedIds.includes(id) && <Mark verdict={verdict} />} {keepNumbersAttached(phrase)}
+                {triedIds.includes(id) && <Mark verdict={verdict} />}{' '}
+                {keepNumbersAttached(id === firstMove ? `Still in force: ${uncapitalize(phrase)}` : phrase)}
               </button>
             ))}
-            {firstMove && (
-              <p className={styles.inForce}>
-                <Mark verdict="half" /> {`Still in force: ${uncapitalize(getPhrase(deal, firstMove))}.`}
-              </p>
-            )}
           </fieldset>
           {vote?.fields}
           <p className={styles.aside}>
@@ -196,7 +192,12 @@ export function Alert({ deal, played, tries, vote, onChoose }: AlertProps) {
         </>
       )}
       {inspected && (
-        <ProcessDialog session={playhead.session} address={inspected} onClose={() => setInspected(undefined)} />
+        <ProcessDialog
+          session={playhead.session}
+          address={inspected}
+          hidesFaults={deal.isHard}
+          onClose={() => setInspected(undefined)}
+        />
       )}
     </Layout>
   );
@@ -220,7 +221,7 @@ export function Try({ deal, played, tries, onContinue }: Props & { onContinue():
   useScreenKeys({ next: isOver ? onContinue : skip, back: undefined });
   return (
     <Layout
-      {...describeAlert(deal, option, index)}
+      {...describeAlert(deal, option, index, played.endText)}
       subtitle={`You chose: ${getPhrase(deal, optionId)}.`}
       guardClick={guardClick}
       counters={
@@ -246,12 +247,17 @@ export function Try({ deal, played, tries, onContinue }: Props & { onContinue():
 }
 
 /** Only the option that works turns the banner green. */
-function describeAlert(deal: Deal, option: PlayedOption, index: number): Pick<LayoutProps, 'tone' | 'title'> {
+function describeAlert(
+  deal: Deal,
+  option: PlayedOption,
+  index: number,
+  endText = 'It has stopped',
+): Pick<LayoutProps, 'tone' | 'title'> {
   const { alertStates, verdict, stop, cost } = option;
   if (alertStates[index] === 'firing') return { tone: 'alarm', title: getListing(deal).alert };
   if (alertStates[index] === 'eased') return { tone: 'calm', title: 'Some requests still fail' };
   if (alertStates[index] === 'quiet') return { tone: 'calm', title: 'It’s quiet for now' };
-  if (verdict === 'fixes') return { tone: 'solved', title: 'It has stopped' };
+  if (verdict === 'fixes') return { tone: 'solved', title: endText };
   if (stop!.isNeedless) return { tone: 'calm', title: 'It would have stopped anyway' };
   return { tone: 'calm', title: cost ? 'It has stopped, but at a cost' : 'It has stopped, but late' };
 }

@@ -13,7 +13,13 @@ const site = {
   setup: 'sandbox-web-app',
   start: { callTimeoutMs: 15_000 },
   briefing: 'A request holds its thread while it waits for another part. After 4 s, its user gives up and retries.',
-  alert: { text: 'The site is down', outcomeId: 'failedViews', threshold: 60, delay: 4 },
+  alert: {
+    text: 'The site is down',
+    endText: 'Browsing works again',
+    outcomeId: 'failedViews',
+    threshold: 60,
+    delay: 4,
+  },
   trySeconds: 40,
   seeds: [1, 2, 3],
 } as const;
@@ -40,7 +46,12 @@ const THREADS_WAIT_FOR_PAYMENTS = [
 ] as const;
 const PAYMENTS_IS_FINE = ['fails', 'Payments was answering quickly, so it held hardly any threads.'] as const;
 
+const BACKLOG_REMAINS = 'The abandoned requests in the queues would then have kept the site down on their own.';
+const PURCHASES_FAIL = 'Purchases still fail until payments recovers.';
+
 const bulkheadAndDeadlines = {
+  secondCause: BACKLOG_REMAINS,
+  afterword: PURCHASES_FAIL,
   options: {
     bulkhead: ['half', 'Once the stuck calls had timed out, payments no longer held the threads.'],
     deadlines: ['half', 'No more time went into requests whose users had left.'],
@@ -86,6 +97,7 @@ export const deck: Deck<WebApp, keyof typeof remedies> = {
       ...site,
       id: 'web-2',
       title: 'An import starved the site',
+      secondCause: BACKLOG_REMAINS,
       canBeHard: true,
       seeds: [1, 11],
       start: { ...site.start, threads: 10 },
@@ -151,6 +163,7 @@ export const deck: Deck<WebApp, keyof typeof remedies> = {
       ...siteWithDeadlines,
       id: 'web-5',
       title: 'Hung payments took the threads, despite deadlines',
+      afterword: PURCHASES_FAIL,
       canBeHard: true,
       fault: [HANG],
       options: {
@@ -182,7 +195,8 @@ export const deck: Deck<WebApp, keyof typeof remedies> = {
       canBeHard: true,
       seeds: [1, 3],
       fault: [IMPORT, HANG],
-      afterword: 'An import kept the database busy at the same time, so each fault needed its own fix.',
+      secondCause: 'At the same time, an import’s jobs kept the database too busy for the site’s queries.',
+      afterword: PURCHASES_FAIL,
       alert: { ...site.alert, delay: 7 },
       options: {
         bulkhead: ['half', 'Once the stuck calls had timed out, payments no longer held the threads.'],
@@ -192,7 +206,7 @@ export const deck: Deck<WebApp, keyof typeof remedies> = {
       },
       secondMoves: {
         bulkhead: {
-          clue: 'Payments no longer holds the threads, but now they wait for another part.',
+          clue: 'The threads have stopped waiting for payments. Now they wait for another part.',
           options: {
             workers: ['fixes', 'Without the import’s jobs, the database answered the site’s queries in time.'],
             budget: ['fails', 'That cut the retries, but it was the import’s jobs that kept the database busy.'],
@@ -213,11 +227,10 @@ export const deck: Deck<WebApp, keyof typeof remedies> = {
       ...site,
       ...bulkheadAndDeadlines,
       id: 'web-8',
-      title: 'Payments hung while the cache restarted',
+      title: 'Payments hung, and a cache restart was a distraction',
       canBeHard: true,
       seeds: [5, 11, 14],
       fault: [{ at: 0, press: 'restart-cache' }, HANG],
-      afterword: 'The cache had restarted too, but it filled again once views were served.',
       alert: { ...site.alert, delay: 12 },
     },
   ],

@@ -1,6 +1,8 @@
 import type { ReactNode } from 'react';
 import { SAVE_TAKE_HOME } from '#engine/curriculum/takeHome.ts';
 import { type Deal, getListing, getPoints, getScore, isSolved, MAX_POINTS, type Tries } from '#runs/on-call/shift.ts';
+import { LOCAL_LINK_WARNING } from '../../../state/absoluteUrl.ts';
+import { isLocalUrl } from '../../../state/publishedUrl.ts';
 import { QrCode } from '../../../ui/QrCode.tsx';
 import type { ShiftResults } from '../../room/shiftResults.ts';
 import { RoomAddress } from '../../share/RoomQrDialog.tsx';
@@ -67,6 +69,7 @@ export function ClosingScreen({ deals, results, tries, takeHomeUrl, children }: 
           Open this on the device that you used today, and press <strong>{SAVE_TAKE_HOME}</strong>.
         </p>
         <RoomAddress url={takeHomeUrl} />
+        {isLocalUrl(takeHomeUrl) && <p>{LOCAL_LINK_WARNING}</p>}
       </section>
     </div>
   );

@@ -36,7 +36,8 @@ export function useShiftVote(deals: readonly Deal[], progress: ShiftProgress | u
   const ids = listOptions(stage).map(({ id }) => id);
   const candidates = [...ids.keys()].filter((index) => counts[index] && !stage.triedIds.includes(ids[index]!));
   const winner = findMostPopular(candidates, counts);
-  const mostPopularId = winner === undefined ? undefined : ids[winner];
+  const isTie = candidates.some((index) => index !== winner && counts[index] === counts[winner!]);
+  const mostPopularId = winner === undefined || isTie ? undefined : ids[winner];
   const fields = (
     <div className={styles.vote}>
       <byHand.Fields answerCount={ids.length} />
@@ -45,7 +46,7 @@ export function useShiftVote(deals: readonly Deal[], progress: ShiftProgress | u
           Run the most popular
         </Button>
       ) : (
-        <p>Page Up picks an option, and Page Down runs it.</p>
+        <p>{`${isTie ? 'It’s a tie. ' : ''}Page Up picks an option, and Page Down runs it.`}</p>
       )}
     </div>
   );

@@ -26,14 +26,8 @@ export type LinkedShift = {
   readonly rivalsPlayId?: string | undefined;
 };
 
-/** A seed that begins with another of its incident's gets a leading zero, so that cutting it short can't give the other. */
-function formatSeed(seed: number, seeds: readonly number[]): string {
-  const extendsAnother = seeds.some((other) => other !== seed && String(seed).startsWith(String(other)));
-  return `${extendsAnother ? '0' : ''}${seed}`;
-}
-
 export function formatShift(deals: readonly Deal[]): string {
-  const parts = deals.map((deal) => `${deal.incidentId}.${formatSeed(deal.seed, getListing(deal).seeds)}`);
+  const parts = deals.map((deal) => `${deal.incidentId}.${deal.seed}`);
   return `${isHardShift(deals) ? HARD_PREFIX : ''}${[deals.length, ...parts].join('_')}`;
 }
 
@@ -97,13 +91,11 @@ function readDeals(shift: string): Checked<readonly Deal[]> {
   for (const part of parts) {
     const [incidentId = '', ...seedParts] = part.split('.');
     const seeds = findListing(incidentId)?.seeds;
-    const seed = seeds?.find((known) => formatSeed(known, seeds) === seedParts.join('.'));
+    const seed = seeds?.find((known) => String(known) === seedParts.join('.'));
     if (seeds === undefined)
       return refuse('shift', `shift has ${describeValue(incidentId)}: expected an incident that this version knows`);
-    if (seed === undefined) {
-      const expected = seeds.map((known) => formatSeed(known, seeds)).join(', ');
-      return refuse('shift', `shift has ${describeValue(part)}: expected one of the seeds ${expected}`);
-    }
+    if (seed === undefined)
+      return refuse('shift', `shift has ${describeValue(part)}: expected one of the seeds ${seeds.join(', ')}`);
     if (deals.some((deal) => deal.incidentId === incidentId))
       return refuse('shift', `shift has ${describeValue(incidentId)} twice: expected each incident once`);
     deals.push({ incidentId, seed, ...(isHard && { isHard }) });

@@ -1,8 +1,9 @@
+import { mean } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import { startRun } from '#runs/analysis/run.ts';
 import { listAlertStates } from '#runs/on-call/alertStates.ts';
 import { playIncident } from '#runs/on-call/playIncident.ts';
-import { getStageOptions, listFairVerdicts, playTries, readSeries } from '#runs/on-call/tries.ts';
+import { getStageOptions, listFairVerdicts, playTries, readFailingSeries, readSeries } from '#runs/on-call/tries.ts';
 import { viewingToMicros } from '#runs/playback/playground.ts';
 import { takeSample } from '#runs/playback/scoreboard.ts';
 import { decks } from '#worlds/registry/incidents.ts';
@@ -22,6 +23,10 @@ describe.each(incidents)('%s', (incidentId, incident, deck) => {
       expect(listFairVerdicts(played, unattended), played.id).toContain(options[played.id]![0]);
 
     const { samples, alertIndex, scenario, faultMicros } = unattended.run;
+    if (outcome.gauge) {
+      const lastPercents = readFailingSeries(unattended.run, outcome).slice(-50);
+      expect(mean(lastPercents), 'the site stays down by itself').toBeGreaterThan(50);
+    }
     if (firstMove) expect(unattended.stopIndex, 'half of a fix isn’t enough').toBeUndefined();
     else
       expect(samples[alertIndex]!.atMicros - faultMicros, 'the wait for the alert').toBeLessThanOrEqual(

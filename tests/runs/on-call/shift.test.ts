@@ -53,6 +53,13 @@ describe('the deck', () => {
     expect(ALL.filter(hasTwin).length).toBeGreaterThan(15);
   });
 
+  it('has no seed that a cut-off link could turn into another', () => {
+    const begins = (seed: number, other: number) => seed !== other && String(seed).startsWith(String(other));
+    expect(
+      incidentIndex.filter(({ seeds }) => seeds.some((seed) => seeds.some((other) => begins(seed, other)))),
+    ).toEqual([]);
+  });
+
   it('offers “Change nothing” last, and more often than it’s right', () => {
     const offering = ALL.filter((deal) => listOptions(deal).some(({ id }) => id === 'nothing'));
     const right = offering.filter((deal) => listIds(deal, 'fixes').includes('nothing'));

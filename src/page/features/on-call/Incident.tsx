@@ -126,7 +126,8 @@ export function Alert({ deal, played, tries, vote, onChoose }: AlertProps) {
     const focused = findFocused();
     if (focused) focused.click();
     else if (vote?.mostPopularId) onChoose(vote.mostPopularId);
-    else moveFocus(1);
+    // A trainer who only presses on must not choose for the room.
+    else if (vote === undefined) moveFocus(1);
   }
   // A clicker has two keys. One moves through the options, and the other chooses.
   useScreenKeys({

@@ -99,8 +99,9 @@ export const deck: Deck<WebApp, keyof typeof remedies> = {
       title: 'An import starved the site',
       secondCause: BACKLOG_REMAINS,
       canBeHard: true,
-      seeds: [1, 11],
-      start: { ...site.start, threads: 10 },
+      seeds: [2, 6, 8],
+      trySeconds: 50,
+      start: { ...site.start, threads: 8, photos: 72, arrivalRatePerSecond: 19 },
       fault: [IMPORT],
       options: {
         workers: ['half', 'The import’s jobs no longer competed with the site for the database.'],
@@ -114,10 +115,7 @@ export const deck: Deck<WebApp, keyof typeof remedies> = {
           options: {
             deadlines: ['fixes', 'The abandoned requests were dropped, so the database served users who still waited.'],
             bulkhead: PAYMENTS_IS_FINE,
-            servers: [
-              'helps',
-              'The new servers began with empty queues, but the old ones still had abandoned requests.',
-            ],
+            servers: SERVERS_ADD_QUERIES,
           },
         },
         deadlines: {

@@ -1,8 +1,9 @@
 import { useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { formatFullChecklist } from '#engine/curriculum/checklist.ts';
 import { PLAYGROUND_STEP_ID } from '#engine/curriculum/lesson.ts';
+import { getLessonPath } from '#engine/curriculum/lessonPath.ts';
 import type { AskStep, CodeStep, ReadStep } from '#engine/curriculum/step.ts';
-import { isRecap, SAVE_TAKE_HOME } from '#engine/curriculum/takeHome.ts';
+import { isRecap, offersTakeHome, SAVE_TAKE_HOME } from '#engine/curriculum/takeHome.ts';
 import type { WorkshopContent } from '#engine/curriculum/workshop.ts';
 import type { ProgramId } from '#engine/simulation/programs/programId.ts';
 import { isPlaygroundPreset } from '#engine/simulation/scenarios/playgroundPreset.ts';
@@ -165,7 +166,7 @@ function StillStepContent({ step, placed, scenario, moves, onPhase, content, les
                 {text(step.sliders)}
               </Exercise>
             )}
-            {isRecap(step) && isProjected && <TakeHomeReminder />}
+            {isRecap(step) && isProjected && offersTakeHome(getLessonPath(content).main, step) && <TakeHomeReminder />}
             {isRecap(step) && scenario && (
               <Takeaways
                 programId={programId}

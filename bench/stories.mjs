@@ -1,6 +1,6 @@
 // Times stories, their editor, On call, the tours' sliders and the list of scenarios: npm run bench -- stories
 
-import { execFileSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -54,6 +54,14 @@ const RUNS = [
   ...Object.entries(LONG_RUNS).map(([name, query]) => [`${name}, 30 min, 500 actions`, query]),
 ];
 
+/** The runs whose table of fixes is timed. */
+const TABLE_RUNS = [
+  ['30 s, 1 action', SHORT_RUN],
+  ['queue, 30 min, 500 actions', LONG_RUNS.queue],
+  ['web app, 40 s', 's=sandbox-web-app&r=41&until=40000&do=restartCache:8000@12000&t=40000&e=7'],
+  ['web app, 10 min', 's=sandbox-web-app&r=42&until=600000&do=import:400@30000,slow:payments;100@200000&t=600000&e=7'],
+];
+
 const TURNS = {
   queues: 'choose-timeout',
   'load-balancing': 'choose-limit',
@@ -64,13 +72,14 @@ const TURNS = {
 };
 
 /** One from each system. */
-const INCIDENTS = ['queue-3', 'balancer-5', 'leader-4', 'raft-2', 'stream-3', 'database-3'];
+const INCIDENTS = ['queue-3', 'balancer-5', 'leader-4', 'raft-2', 'stream-3', 'database-3', 'web-2'];
 
 const PICTURE = '[data-address]:not([aria-busy="true"] *)';
 const MILESTONES = {
   picture: PICTURE,
   summary: '[data-story="summary"] [aria-live] > h2',
   chart: '[data-chart]',
+  table: '[data-fix-table]',
   act: `[data-story="secondAct"] ${PICTURE}`,
   incident: `[data-on-call="alert"] ${PICTURE}`,
   try: `[data-on-call="try"] ${PICTURE}`,
@@ -209,6 +218,18 @@ async function timeStories(visit, report) {
   }
 }
 
+/** Goes to the last screen as soon as the summary is there. @param {Visit} visit @param {Report} report */
+async function timeTables(visit, report) {
+  const readScreen = () => ({ name: document.querySelector('[data-story]')?.getAttribute('data-story') });
+  for (const [name, query] of TABLE_RUNS) {
+    await visit(`#/story?${query}`, async (tab) => {
+      report(`table (${name}): summary`, await takeMs(tab, 'summary'));
+      while ((await tab.until(readScreen)).name !== 'comparison') await tab.press('ArrowRight');
+      report(`table (${name}): table`, await takeMs(tab, 'table'));
+    });
+  }
+}
+
 /** Moves each tour's slider through all its values. @param {Visit} visit @param {Report} report */
 async function timeSliders(visit, report) {
   /** @type {number[]} */
@@ -241,14 +262,20 @@ async function timeList(visit, report) {
   }
 }
 
-/** @param {string} folder has the packaged command */
-function printCommands(folder) {
-  console.log('\n| Elapsed ms | `tell` | `link --story` |\n|---|--:|--:|');
-  for (const [name, query] of RUNS) {
-    const times = [['tell'], ['link', '--story']].map((command) => {
+/** @param {string} folder has the packaged command @param {string[][]} runs @param {string[][]} commands */
+function printCommands(folder, runs, commands) {
+  const names = commands.map((command) => `\`${command.join(' ')}\``);
+  console.log(`\n| Elapsed ms | ${names.join(' | ')} |\n|---|${'--:|'.repeat(names.length)}`);
+  for (const [name, query] of runs) {
+    const times = commands.map((command) => {
       const startMs = performance.now();
       const args = ['terminal/lockstep.mjs', ...command, `#/play?${query}`];
-      execFileSync(process.execPath, args, { cwd: folder, stdio: ['ignore', 'ignore', 'pipe'] });
+      const { status, stderr } = spawnSync(process.execPath, args, {
+        cwd: folder,
+        stdio: ['ignore', 'ignore', 'pipe'],
+      });
+      // `fixes` exits with 1 if the run violates no guarantee.
+      if (status !== 0 && status !== 1) throw new Error(String(stderr));
       return (performance.now() - startMs).toFixed(0);
     });
     console.log(`| ${name} | ${times.join(' | ')} |`);
@@ -275,14 +302,15 @@ export async function benchStories() {
         await tab.go(url + hash);
         await use(tab).finally(tab.close);
       };
-      for (const time of [timeStories, timeIncidents, timeSliders, timeList]) await time(visit, report);
+      for (const time of [timeStories, timeTables, timeIncidents, timeSliders, timeList]) await time(visit, report);
     }
     console.log(`| Elapsed ms | Normal | Main thread ${SLOWDOWN}× slower |\n|---|--:|--:|`);
     for (const [label, times] of rows) console.log(`| ${label} | ${times.join(' | ')} |`);
     console.log(
       '\nChromium throttles only the main thread, and not the worker that drafts a summary or plays an incident.',
     );
-    printCommands(folder);
+    printCommands(folder, RUNS, [['tell'], ['link', '--story']]);
+    printCommands(folder, TABLE_RUNS, [['run'], ['fixes']]);
   } finally {
     await browser.close();
     await close();

@@ -8,7 +8,14 @@ import { preview } from 'vite';
 import { findBrowser } from '../browser.mjs';
 import { PAGE } from '../build.mjs';
 import { FRAME_MS } from './demoGif.mjs';
-import { captureFoundBug, captureIncident, capturePhone, captureStory, openPage } from './demoStills.mjs';
+import {
+  captureFoundBug,
+  captureIncident,
+  capturePhone,
+  captureStory,
+  captureWebApp,
+  openPage,
+} from './demoStills.mjs';
 
 const TOUR_LINK = '#/tour/raft?beat=candidate';
 const PLAYGROUND_LINK = '#/play?s=sandbox-uneven';
@@ -162,6 +169,7 @@ try {
   console.log(`The animation lasts ${Math.round((frames.length * FRAME_MS) / 1_000)} s.`);
   save('docs/lockstep.gif', await encode(await browser.newPage(), frames));
   save('docs/story.png', await captureStory(browser, site));
+  save('docs/web-app.png', await captureWebApp(browser, site));
   save('docs/on-call.png', await captureIncident(browser, site));
   save('docs/phone.png', await capturePhone(browser, site));
   save('docs/program.png', await captureFoundBug(browser, site));

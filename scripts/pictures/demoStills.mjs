@@ -6,6 +6,7 @@ const LAPTOP = { viewport: { width: 1280, height: 650 }, colorScheme: 'light', s
 /** @type {import('playwright').BrowserContextOptions} */
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
 const STORY_LINK = '#/story?s=sandbox-uneven&r=7&do=crash:worker-2@5000&t=25000&e=7';
+const WEB_APP_LINK = '#/play?s=sandbox-web-app&r=21&do=slow:payments;100@9000&t=27000&e=7';
 const INCIDENT_LINK = '#/on-call?shift=5_balancer-1.1_queue-1.1_raft-1.1_stream-1.1_database-1.1';
 const TIMEOUT_MS = 120_000;
 const SETTLE_MS = 3_000;
@@ -45,6 +46,20 @@ async function placeSideBySide(browser, pngs) {
 export async function captureStory(browser, site) {
   const page = await openPage(browser, site + STORY_LINK, { viewport: { width: 1280, height: 620 } });
   await page.getByRole('button', { name: 'Watch it happen', disabled: false }).waitFor();
+  await delay(SETTLE_MS);
+  const screenshot = await page.screenshot();
+  await page.close();
+  return screenshot;
+}
+
+/**
+ * The outage that the README links to.
+ * @param {import('playwright').Browser} browser
+ * @param {string} site
+ */
+export async function captureWebApp(browser, site) {
+  const page = await openPage(browser, site + WEB_APP_LINK);
+  await page.getByRole('button', { name: 'Why?' }).waitFor();
   await delay(SETTLE_MS);
   const screenshot = await page.screenshot();
   await page.close();

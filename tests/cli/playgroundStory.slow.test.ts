@@ -69,7 +69,7 @@ it.each([
 });
 
 it('prints the table of fixes, but adds no field to the JSON', async () => {
-  const args = ['fixes', join(import.meta.dirname, '../cases/invoices.json')];
+  const args = ['fixes', join(import.meta.dirname, '../runs/stories/invoices.json')];
   expect((await runCli(args)).stdout).toMatch(/ 302 +68 +12 +497$/m);
   expect(Object.keys(JSON.parse((await runCli([...args, '--json'])).stdout))).toEqual(['failures']);
 });

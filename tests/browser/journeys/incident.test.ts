@@ -85,7 +85,7 @@ for (const [name, device] of Object.entries({ laptop: LAPTOP, phone: PHONE }))
     expect(await field(form, 'Visibility timeout').inputValue()).toBe('30 s');
 
     const { page: reader } = await open(new URL(editorUrl).hash, device);
-    await button(reader, 'Watch it with longer visibility timeout').click();
+    await button(reader, 'Watch it happen').click();
     while ((await reader.locator('[data-story="comparison"]').count()) === 0) await reader.keyboard.press('PageDown');
     await reader.locator('[data-row="own"] a').press('Enter');
     await waitForPlayer(reader);

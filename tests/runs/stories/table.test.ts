@@ -6,8 +6,8 @@ import { toStoryRequest } from '#runs/stories/storyRequest.ts';
 import { toMarkdownTable } from '#runs/stories/table/tableText.ts';
 import { tabulate } from '#runs/stories/table/tabulate.ts';
 import { catalogue } from '#worlds/registry/library.ts';
-import invoices from '../../cases/invoices.json';
 import { draftWithTable } from '../../support/storyTable.ts';
+import invoices from './invoices.json';
 import { requestLink, requestRandomRun } from './support.ts';
 
 const check = (story: object, rest = {}) =>

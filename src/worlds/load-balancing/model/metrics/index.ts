@@ -12,7 +12,6 @@ import {
   type Bucket,
   closeBuckets,
   counters,
-  countQueuedAtWorkers,
   type DistributionTotals,
   distributionTotals,
   getBusyMicros,
@@ -37,7 +36,7 @@ function getValues(totals: DistributionTotals, nowMicros: Micros) {
   const { counts, waits } = totals;
   const workers = [...totals.workers].sort(([a], [b]) => compareAddresses(a, b));
   const fairness = jainFairnessIndex(workers.map(([, { given }]) => given));
-  const queuedAtWorkers = countQueuedAtWorkers(totals);
+  const queuedAtWorkers = totals.tracker.atWorkerCount;
   return [
     ...counters.getValues(counts),
     metricValue('callsPerSecond', 'Uploads per second, with retries', 'perSecond', callsPerSecond(totals), 'sliding'),

@@ -149,14 +149,6 @@ export function closeBuckets(totals: DistributionTotals, atMicros: Micros): Dist
 
 export const openJobs = ({ tracker }: DistributionTotals): number => tracker.waiting.size + tracker.working.size;
 
-export function countQueuedAtWorkers({ tracker }: DistributionTotals): number {
-  let count = 0;
-  tracker.waiting.forEach(({ at }) => {
-    if (at?.startsWith('worker')) count += 1;
-  });
-  return count;
-}
-
 /** Every bucket needs the oldest waiting job, and an overloaded run has thousands of both. */
 const oldestWaitCache = new WeakMap<object, number>();
 
@@ -167,13 +159,8 @@ export function longestWait({ longestMicros, tracker }: DistributionTotals, nowM
 }
 
 /** The sum of all jobs' waits. */
-export function totalWait({ sumMicros, tracker }: DistributionTotals, nowMicros: Micros): Micros {
-  let sum = sumMicros;
-  tracker.waiting.forEach(({ sinceMicros }) => {
-    sum += nowMicros - sinceMicros;
-  });
-  return sum;
-}
+export const totalWait = ({ sumMicros, tracker }: DistributionTotals, nowMicros: Micros): Micros =>
+  sumMicros + tracker.waiting.size * nowMicros - tracker.sinceSumMicros;
 
 export const workerMicros = ({ pool }: DistributionTotals, nowMicros: Micros): Micros =>
   pool.totalMicros + pool.count * (nowMicros - pool.sinceMicros);

@@ -31,6 +31,9 @@ type Casualties = {
 /** Records what happens to each copy of each job. (`IWorkTracker` in the workshop's C# series.) */
 export type WorkTracker = {
   readonly waiting: PersistentMap<number, Waiting>;
+  /** Running totals over `waiting`, so that reading a meter doesn't walk the backlog. */
+  readonly atWorkerCount: number;
+  readonly sinceSumMicros: Micros;
   /** Copies in work, with their worker. */
   readonly working: PersistentMap<number, Address>;
   /** Jobs of which a copy failed or was refused. If clients retry, another copy may still succeed. */
@@ -72,6 +75,8 @@ const TRACKED_KINDS: readonly Kind[] = [
 
 const EMPTY_TRACKER: WorkTracker = {
   waiting: emptyMap(),
+  atWorkerCount: 0,
+  sinceSumMicros: 0,
   working: emptyMap(),
   ended: emptyMap(),
   sent: emptyMap(),
@@ -94,6 +99,8 @@ export const workTracker = {
 function update(tracker: WorkTracker, change: Partial<WorkTracker>): WorkTracker {
   const next: WorkTracker = {
     waiting: tracker.waiting,
+    atWorkerCount: tracker.atWorkerCount,
+    sinceSumMicros: tracker.sinceSumMicros,
     working: tracker.working,
     ended: tracker.ended,
     sent: tracker.sent,
@@ -107,10 +114,28 @@ function update(tracker: WorkTracker, change: Partial<WorkTracker>): WorkTracker
   return Object.assign(next, change);
 }
 
+const countAtWorker = (copy: Waiting | undefined): number => (copy?.at?.startsWith('worker') ? 1 : 0);
+
+/** Sets where a copy waits, or with `undefined` that it no longer does, and makes any other `change`. */
+function withWaiting(
+  tracker: WorkTracker,
+  copyId: number,
+  copy: Waiting | undefined,
+  change: Partial<WorkTracker> = {},
+): WorkTracker {
+  const { waiting, atWorkerCount, sinceSumMicros } = tracker;
+  const before = waiting.get(copyId);
+  return Object.assign(update(tracker, change), {
+    waiting: copy === undefined ? waiting.delete(copyId) : waiting.set(copyId, copy),
+    atWorkerCount: atWorkerCount + countAtWorker(copy) - countAtWorker(before),
+    sinceSumMicros: sinceSumMicros + (copy?.sinceMicros ?? 0) - (before?.sinceMicros ?? 0),
+  });
+}
+
 /** Returns the same tracker for an entry of a kind that isn't tracked. */
 function step(tracker: WorkTracker, entry: AnyEntry, view: View): WorkTracker {
   const { kind, address, atMicros, data } = entry;
-  const { waiting, working, ended, sent } = tracker;
+  const { working, ended, sent } = tracker;
   switch (kind) {
     case 'itemCreated':
       return addCopy(tracker, data, atMicros);
@@ -121,10 +146,10 @@ function step(tracker: WorkTracker, entry: AnyEntry, view: View): WorkTracker {
     case 'jobStolen':
       return moveCopy(tracker, data, address);
     case 'jobRefused':
-      return update(tracker, { waiting: waiting.delete(getCopyId(data)), ended: ended.set(data.itemId, 'refused') });
+      return withWaiting(tracker, getCopyId(data), undefined, { ended: ended.set(data.itemId, 'refused') });
     case 'workStarted': {
       const copyId = getCopyId(data);
-      return update(tracker, { waiting: waiting.delete(copyId), working: working.set(copyId, address) });
+      return withWaiting(tracker, copyId, undefined, { working: working.set(copyId, address) });
     }
     case 'workFinished':
       return update(tracker, { working: working.delete(getCopyId(data)), sent: sent.set(data.itemId, address) });
@@ -135,8 +160,7 @@ function step(tracker: WorkTracker, entry: AnyEntry, view: View): WorkTracker {
         casualties: addCasualties(tracker, address, 'failed', [data.itemId], atMicros),
       });
     case 'connectionFailed':
-      return update(tracker, {
-        waiting: waiting.delete(getCopyId(data)),
+      return withWaiting(tracker, getCopyId(data), undefined, {
         ended: ended.set(data.itemId, 'failed'),
         casualties: addCasualties(tracker, data.worker, 'failed', [data.itemId], atMicros),
       });
@@ -156,7 +180,7 @@ function step(tracker: WorkTracker, entry: AnyEntry, view: View): WorkTracker {
 }
 
 const addCopy = (tracker: WorkTracker, copy: JobCopy, sinceMicros: Micros): WorkTracker =>
-  update(tracker, { waiting: tracker.waiting.set(getCopyId(copy), { sinceMicros, at: undefined }) });
+  withWaiting(tracker, getCopyId(copy), { sinceMicros, at: undefined });
 
 function trackRetry(tracker: WorkTracker, { itemId, attempt = 1 }: JobCopy): WorkTracker {
   const highestAttempt = Math.max(tracker.highestAttempt, attempt);
@@ -189,7 +213,7 @@ function addCasualties(
 function moveCopy(tracker: WorkTracker, copy: JobCopy, at: Address): WorkTracker {
   const copyId = getCopyId(copy);
   const before = tracker.waiting.get(copyId);
-  return before === undefined ? tracker : update(tracker, { waiting: tracker.waiting.set(copyId, { ...before, at }) });
+  return before === undefined ? tracker : withWaiting(tracker, copyId, { ...before, at });
 }
 
 /** A learner's load balancer keeps each request, and may send it again. */
@@ -225,12 +249,12 @@ function returnToDispatcher(
   view: View,
 ): WorkTracker {
   if (view.process(DISPATCHER)?.status === 'crashed') return loseCopies(tracker, copyIds, entry, because, view);
-  let { waiting, working } = tracker;
+  let next = tracker;
   for (const copyId of copyIds) {
-    waiting = waiting.set(copyId, { sinceMicros: waiting.get(copyId)?.sinceMicros ?? entry.atMicros, at: undefined });
-    working = working.delete(copyId);
+    const sinceMicros = next.waiting.get(copyId)?.sinceMicros ?? entry.atMicros;
+    next = withWaiting(next, copyId, { sinceMicros, at: undefined }, { working: next.working.delete(copyId) });
   }
-  return update(tracker, { waiting, working });
+  return next;
 }
 
 function handleDrop(tracker: WorkTracker, entry: Entry<'messageDropped'>, view: View): WorkTracker {
@@ -312,12 +336,8 @@ function loseCopies(
   view: View,
 ): WorkTracker {
   if (copyIds.length === 0) return tracker;
-  let { waiting, working } = tracker;
-  for (const copyId of copyIds) {
-    waiting = waiting.delete(copyId);
-    working = working.delete(copyId);
-  }
-  const next = update(tracker, { waiting, working });
+  let next = tracker;
+  for (const copyId of copyIds) next = withWaiting(next, copyId, undefined, { working: next.working.delete(copyId) });
   const lost = copyIds.filter((copyId) => isLastCopy(next, copyId, view)).map(toJobId);
   return addLosses(next, lost, entry, entry.address, because);
 }

@@ -177,10 +177,13 @@ describe.each(ENGINES.map((engine) => [engine.name, engine] as const))('%s', (_,
     expect((await getActions(page)).toSorted()).toEqual(['crash:server-3', ...cuts]);
   });
 
-  test('a user kills the leader and shares its story, which plays with the same facts as in Node', async () => {
-    await open('play?s=sandbox-raft&t=850');
-    await page.click('button', /^Kill the leader/);
-    await page.waitFor('[data-address]', /crashed/);
+  test.each([
+    { does: 'kills the leader', run: 's=sandbox-raft&t=850', button: /^Kill the leader/, sign: /crashed/ },
+    { does: 'takes the web app down', run: 's=sandbox-web-app', button: /^Hang payments/, sign: /hangs/ },
+  ])('a user $does and shares its story, which plays with the same facts as in Node', async ({ run, button, sign }) => {
+    await open(`play?${run}`);
+    await page.click('button', button);
+    await page.waitFor('[data-address]', sign);
     await page.click('button', /^Share/);
     await page.waitFor('dialog a', /^Open the story/);
     await page.goto(await page.evaluate(() => document.querySelector<HTMLInputElement>('dialog [readonly]')!.value));
@@ -194,7 +197,7 @@ describe.each(ENGINES.map((engine) => [engine.name, engine] as const))('%s', (_,
     expect(await getTexts('[data-story] [aria-live] > h2')).toEqual([story.headline]);
 
     await page.click('button', /^Watch it happen/);
-    await page.waitFor('[data-story="steps"] [data-address]', /crashed/);
+    await page.waitFor('[data-story="steps"] [data-address]', sign);
     await waitUntil('the comparison', async () => {
       await page.type('body', Key.pageDown);
       return (await getTexts('[data-fix-table]')).length > 0;

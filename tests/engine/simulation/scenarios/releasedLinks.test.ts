@@ -136,6 +136,16 @@ const EXPLAINED_STORY = {
   },
 };
 
+const TABULATED_STORY = {
+  title: 'INC-731: the shop went down',
+  by: 'Ines',
+  story: {
+    endMs: 30_000,
+    rows: [{ servers: 6 }, { bulkhead: 2, dropsExpired: true }],
+    removedRows: ['fix:async-waiting'],
+  },
+};
+
 /** By playground: a process to kill, and what one of its controls does. */
 const PLAYGROUND_ACTIONS = {
   'sandbox-queue': ['worker-1', { do: 'set', parameter: 'failureProbability', value: 0.05 }],
@@ -152,6 +162,7 @@ const PLAYGROUND_ACTIONS = {
   'sandbox-counter': ['app-1', { do: 'set', parameter: 'counting', value: 'atomic' }],
   'sandbox-outbox': ['database', { do: 'set', parameter: 'publishing', value: 'outbox' }],
   'sandbox-slow-store': ['worker-1', { do: 'set', parameter: 'idempotent', value: true }],
+  'sandbox-web-app': ['server-2', { do: 'restartCache', forMs: 8_000 }],
 } as const;
 
 /** Each playground after two actions, which fit a readable link, and after so many that the link is packed. */
@@ -275,6 +286,24 @@ function createCurrentLinks(): readonly string[] {
     [createScenario({ preset: 'sandbox-uneven', script: [{ atMs: 9_000, do: 'crash', target: 'worker-2' }] }), {}],
     [createScenario({ preset: 'aws-2015', seed: 13 }), {}],
     [importIncompleteLog('unreadable-row.csv'), {}],
+    [
+      createScenario({
+        preset: 'sandbox-web-app',
+        script: [{ atMs: 9_000, do: 'slow', target: 'payments', factor: 100 }],
+        ...TABULATED_STORY,
+      }),
+      { viewMs: 30_000 },
+    ],
+    [
+      withBreaker,
+      {
+        tried: {
+          atMs: 8_000,
+          keptUntilMs: 8_000,
+          replaced: [{ atMs: 12_000, do: 'set', parameter: 'breakerFailures', value: 5 }],
+        },
+      },
+    ],
     ...exercises.map((exercise) => {
       const [tried] = gradeVersion({ exercise: exercise.id, version: exercise.solution.id });
       return [tried!.scenario, {}] as const;
@@ -307,7 +336,7 @@ if (release !== undefined) {
     const opened = readLink(link, catalogue);
     if (!opened.ok) throw new Error(opened.problem.sentence);
     const { view, scenario } = opened.value;
-    const authored = [AUTHORED, STORY, EXPLAINED_STORY].find(({ by }) => by === scenario.by);
+    const authored = [AUTHORED, STORY, EXPLAINED_STORY, TABULATED_STORY].find(({ by }) => by === scenario.by);
     return JSON.stringify({ link, view, opens: getRunFields(scenario), authored });
   });
   writeFileSync(join(FOLDER, `${release}.jsonl`), `${lines.join('\n')}\n`);

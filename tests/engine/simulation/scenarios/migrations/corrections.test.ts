@@ -167,6 +167,7 @@ const ENGINES: { readonly [file: string]: number } = {
   '1.11.0.json': 7,
   '1.12.0.json': 7,
   '1.13.0.json': 7,
+  '1.14.0.json': 7,
 };
 
 it.each(readdirSync(RELEASED))('%s: every run that has changed since is listed in the corrections', (file) => {

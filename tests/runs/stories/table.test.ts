@@ -127,3 +127,17 @@ it('has a row for the one of two equal actions that had an effect', () => {
   );
   expect(rows.filter(({ kind }) => kind === 'without')).toHaveLength(1);
 });
+
+describe('a story whose work has stopped', () => {
+  const listFixIds = (link: string) =>
+    tabulateRequest(requestLink(link))
+      .rows.filter(({ kind }) => kind === 'fix')
+      .map(({ fixId }) => fixId);
+
+  // Until about 25 s, too few page views have run out of retries to be the story's harm.
+  it.each([13_000, 16_000, 20_000])('drafts the fixes that keep the site up, if it ends at %i ms', (endMs) => {
+    const fixIds = listFixIds(`#/story?s=sandbox-web-app&r=7&do=slow:payments;100@6000&t=${endMs}`);
+    expect(fixIds).toEqual(expect.arrayContaining(['bulkhead', 'circuit-breaker', 'async-waiting']));
+    expect(fixIds).not.toContain('larger-database');
+  });
+});

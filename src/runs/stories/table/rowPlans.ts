@@ -17,7 +17,8 @@ import type { Action } from '../actions.ts';
 import { helps, isAimedAt } from '../effects.ts';
 import { type Findings, isFailover } from '../findings.ts';
 import { getFixText } from '../help.ts';
-import type { Replay, Replays } from '../replays.ts';
+import { EVENT_BUDGET, type Replay, type Replays } from '../replays.ts';
+import { countWorkDuring, hasStopped, type Stoppage } from '../stoppage.ts';
 import type { Row } from './fixTable.ts';
 
 /** A row before it has been replayed. It has either `changes` or `omitted` actions. */
@@ -78,7 +79,25 @@ function listControls({ run }: Replays): readonly Fix[] {
     }));
 }
 
-/** The named failure's fixes, those that help first, and then the other controls that are meant for the harm. */
+/** The controls that get at least half of the missed work done, the best first. It tries each, with a budget of its own. */
+function listRescues(replays: Replays, controls: readonly Fix[], stoppage: Stoppage): readonly Fix[] {
+  replays.renewBudget(EVENT_BUDGET);
+  if (replays.spareCount < controls.length) return [];
+  const tried = controls.flatMap((fix) => {
+    const replay = replays.withFix(fix.changes);
+    return replay ? { ...fix, replay } : [];
+  });
+  const countDone = (replay: Replay) => countWorkDuring(replays, replay, stoppage) ?? 0;
+  const rescues = tried.filter(
+    ({ replay }) => 2 * countDone(replay) >= stoppage.missedCount && !hasStopped(replays, replay),
+  );
+  return sort(rescues, ({ replay }) => -countDone(replay));
+}
+
+/**
+ * The named failure's fixes, those that help first. If the work stops with each of them, the controls that keep it
+ * going come next, and then the others that are meant for the harm.
+ */
 function listFixes(replays: Replays, findings: Findings, controls: readonly Fix[]): readonly Fix[] {
   if (findings.kind === 'prevention' || (findings.kind === 'harm' && isFailover(replays, findings))) return [];
   if (findings.kind === 'survival') return findings.protection ? [{ id: 'unprotected', ...findings.protection }] : [];
@@ -90,8 +109,13 @@ function listFixes(replays: Replays, findings: Findings, controls: readonly Fix[
   const harm = findings.kind === 'harm' ? findings.outcome : findings.harms[0]?.outcome;
   const isNew = ({ changes, fixId }: Fix) =>
     !standard.some((fix) => fix.fixId === fixId || isSame(fix.changes, changes));
-  const aimed = controls.filter((fix) => harm && isAimedAt(replays, fix.setting!.option, harm) && isNew(fix));
-  return [...standard, ...aimed];
+  const others = controls.filter(isNew);
+  const { stoppage } = findings;
+  const staysStopped = stoppage !== undefined && cures.every(({ replay }) => hasStopped(replays, replay));
+  const rescues = staysStopped ? listRescues(replays, others, stoppage) : [];
+  const isRescue = (fix: Fix) => rescues.some(({ id }) => id === fix.id);
+  const aimed = others.filter((fix) => harm && isAimedAt(replays, fix.setting!.option, harm) && !isRescue(fix));
+  return [...standard, ...rescues, ...aimed];
 }
 
 /** The actions that the findings rest on, the most telling first. */

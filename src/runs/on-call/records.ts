@@ -16,10 +16,15 @@ export type Records = {
 
 const score = ({ deals, tries }: Play): number => getScore(deals, tries);
 
-/** What a player's finished plays, oldest first, add up to. A replay of the same shift sets no record. */
-export function getRecords(plays: readonly Play[]): Records {
+/** Each shift's first play. The others are replays. */
+export function listFirstPlays<Finished extends Pick<Play, 'deals'>>(plays: readonly Finished[]): readonly Finished[] {
   const shifts = plays.map(({ deals }) => formatShift(deals));
-  const firstPlays = plays.filter((_, index) => shifts.indexOf(shifts[index]!) === index);
+  return plays.filter((_, index) => shifts.indexOf(shifts[index]!) === index);
+}
+
+/** What a player's finished plays, oldest first, add up to. A replay sets no record. */
+export function getRecords(plays: readonly Play[]): Records {
+  const firstPlays = listFirstPlays(plays);
   const findBest = (isHard: boolean) =>
     greatest(
       firstPlays.filter(({ deals }) => isHardShift(deals) === isHard),

@@ -194,7 +194,7 @@ test('Back returns to a result from its debrief and from a replay, and so does t
   await page.reload();
   await score('60 of 100');
   await page.goto(page.url().replace(/\?.*/, ''));
-  await press(page, 'Shift 2');
+  await press(page, 'Shift 2, replay');
   await score('100 of 100');
 });
 

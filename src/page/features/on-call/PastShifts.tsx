@@ -1,4 +1,4 @@
-import type { Records } from '#runs/on-call/records.ts';
+import { listFirstPlays, type Records } from '#runs/on-call/records.ts';
 import { getScore, isHardShift, MAX_POINTS } from '#runs/on-call/shift.ts';
 import { writeShiftLink } from '#runs/on-call/shiftLink.ts';
 import { incidentIndex } from '#worlds/registry/incidentIndex.prepared.ts';
@@ -17,6 +17,7 @@ export function PastShifts({ finished, records: { best, firstTryCount } }: Props
     { label: 'Best hard score', value: best.hard && getScore(best.hard.deals, best.hard.tries) },
     { label: 'Solved at the first try', value: `${firstTryCount} of ${incidentIndex.length}` },
   ];
+  const firstPlays = new Set(listFirstPlays(finished));
   const rows = finished.map(({ shift, deals, play }, index) => (
     <li key={`${shift} ${play.playId}`}>
       <button
@@ -24,7 +25,7 @@ export function PastShifts({ finished, records: { best, firstTryCount } }: Props
         className={styles.row}
         onClick={() => openAfresh(writeShiftLink({ deals }), toEntryState(shift, { result: play }))}
       >
-        <span>{`Shift ${index + 1}${isHardShift(deals) ? ', hard' : ''}`}</span>{' '}
+        <span>{`Shift ${index + 1}${isHardShift(deals) ? ', hard' : ''}${firstPlays.has(finished[index]!) ? '' : ', replay'}`}</span>{' '}
         <span className={styles.squares}>
           {deals.map((deal, place) => (
             <i key={deal.incidentId} className={styles.square} data-grade={findGrade(deal, play.tries[place])} />

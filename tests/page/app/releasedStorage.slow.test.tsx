@@ -49,7 +49,7 @@ import { hasPlayed } from '#page/state/playedScenarios.ts';
 import { readOpenLevel, readPassedLevels, readRevealedLevels } from '#page/state/programProgress.ts';
 import { isFromLink, readLessons } from '#page/state/savedLessons.ts';
 import { getStoryDraft, openSavedStory } from '#page/state/savedStories.ts';
-import { readExperience, useShiftProgress } from '#page/state/shifts.ts';
+import { readExperience, readFinishedShifts, useShiftProgress } from '#page/state/shifts.ts';
 import { getSolvedDares, readChosenDare } from '#page/state/solvedDares.ts';
 import { claimTabId, getTabId } from '#page/state/tabId.ts';
 import { readSavedText } from '#page/state/texts/savedText.ts';
@@ -176,7 +176,7 @@ const LOCAL_READERS: { readonly [name: string]: (id: string, part: string) => un
   },
   story: readStory,
   bookmark: (id, part) => readBookmark((part === undefined ? id : `${id}.${part}`) as WorkId),
-  shifts: readShifts,
+  shifts: (part) => (part === 'finished' ? readFinishedShifts() : readShifts()),
   incidents: (list) => readExperience()[list as keyof Experience],
   chosenDare: readChosenDare,
   tourProgress: readTourProgress,

@@ -20,6 +20,8 @@ type Released = {
     readonly bet?: object;
     /** Since 1.13.0. */
     readonly story?: Required<Pick<NonNullable<Scenario['story']>, 'outcomeId' | 'why' | 'help'>>;
+    /** Since 1.14.0. */
+    readonly table?: Pick<NonNullable<Scenario['story']>, 'rows' | 'removedRows'>;
   };
   readonly link: string;
   readonly stored: string;
@@ -29,7 +31,7 @@ const STORIES = readReleases<readonly Released[]>('released/stories').flatMap(([
   stories.map((story) => ({ file, ...story })),
 );
 
-const WORLDS = ['work-queue', 'distribution', 'replicated-queue'] as const;
+const WORLDS = ['work-queue', 'distribution', 'replicated-queue', 'web-app'] as const;
 
 beforeAll(() => Promise.all(WORLDS.flatMap((world) => [loadCatalogue(world), getWorldModule(world).load()])));
 
@@ -52,6 +54,7 @@ describe.each(STORIES)('a story of $file with $name', ({ typed, link, stored }) 
   ])('keeps its author’s words in its %s, whatever we draft', (_, read) => {
     const opened = open(read());
     const stops = listOwnStops(opened) as readonly TimedStop[] | undefined;
+    if (typed.table) expect(opened.scenario.story).toMatchObject(typed.table);
     const today = draftStory(opened.request);
     for (const draft of [today, reword(today)]) {
       const told = tellStory(opened, stops, draft);

@@ -77,7 +77,8 @@ test('choosing Crash in a node’s context menu draws the node as crashed', asyn
   expect(above.left >= below.right || above.right <= below.left).toBe(true);
   await menu.getByRole('menuitem', { name: /^Kill/ }).click();
   await expect.element(page.getByRole('button', { name: /^Server 2, .*crashed/ })).toBeVisible();
-  expect(fillOf()).not.toEqual(before);
+  // The fault fades in.
+  await expect.poll(fillOf).not.toEqual(before);
 });
 
 test('a message is highlighted while its “Why?” answer is open', async () => {

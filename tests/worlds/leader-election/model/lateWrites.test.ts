@@ -57,7 +57,7 @@ test('a rare count is listed only if it isn’t zero', () => {
 describe('the gap in fencing', () => {
   const getPath = (steps: readonly string[]) => getLessonPath(resolvePlan(workshop, { steps }).content);
 
-  test.each([[[]], [workshop.shortPlans![45]]])(
+  test.each([[[]], [['pause', 'fencing', 'add-token', 'recap']]])(
     'is offered in the verdict and leads to its cure, in the plan %j',
     (steps) => {
       const { all } = getPath(steps);

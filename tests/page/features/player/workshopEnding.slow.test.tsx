@@ -20,7 +20,8 @@ afterEach(() => document.documentElement.removeAttribute('data-theme'));
 
 const SAVE = 'Save my take-home';
 const WORKSHOP = 'lesson=01-work-queues';
-const OFFERING_STEPS = ['step=recap', 'steps=naive&step=naive', 'steps=naive,recap&step=recap'];
+const LAST_STEPS = ['steps=naive&step=naive', 'steps=naive,recap&step=recap'];
+const OFFERING_STEPS = ['step=recap', ...LAST_STEPS];
 
 const store = (key: string, value: unknown) => localStorage.setItem(`lockstep.${key}`, JSON.stringify(value));
 
@@ -83,7 +84,14 @@ test('a link opens a step that its plan has left out', async () => {
   expect(await screen.findByRole('button', { name: /^Steps/ })).toHaveTextContent('2 of 4');
 });
 
-test.each(OFFERING_STEPS)('at %s, the projector tells the room to save its take-home', async (query) => {
+test('the projector leaves the take-home to the closing screen, if a shift follows the recap', async () => {
+  document.documentElement.dataset.theme = 'projector';
+  open(`${WORKSHOP}&step=recap`);
+  await panel().findByRole('button', { name: 'Keep this workshop' });
+  expect(screen.queryByText(SAVE)).toBeNull();
+});
+
+test.each(LAST_STEPS)('at %s, the projector tells the room to save its take-home', async (query) => {
   document.documentElement.dataset.theme = 'projector';
   open(`${WORKSHOP}&${query}`);
   await screen.findByText(SAVE);
